@@ -41,6 +41,10 @@
 
         <!-- Most tests wait more than they compute: two JVMs run the test classes of a module. -->
         <forkCount>2</forkCount>
+        <!-- The tags of the second and third level of tests: see CONTRIBUTING.md. -->
+        <excludedGroups>integration | slow</excludedGroups>
+        <!-- Most tests end before the optimizing JIT compiler pays for its core. -Dtest.jvm= gives them the JVM that hosts have. -->
+        <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
 
         <commons-compress.version>1.28.0</commons-compress.version>
         <awssdk.version>2.59.7</awssdk.version>
@@ -85,6 +89,7 @@
         <!-- The last that runs with Maven 3.8. -->
         <exec-plugin.version>3.6.4</exec-plugin.version>
         <install-plugin.version>3.1.4</install-plugin.version>
+        <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
         <jar-plugin.version>3.5.0</jar-plugin.version>
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
         <resources-plugin.version>3.5.0</resources-plugin.version>
@@ -119,6 +124,11 @@
             <dependency>
                 <groupId>dev.outrigger</groupId>
                 <artifactId>outrigger-example-kv-node</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.outrigger</groupId>
+                <artifactId>outrigger-test-support</artifactId>
                 <version>${project.version}</version>
             </dependency>
 
@@ -394,6 +404,31 @@
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-failsafe-plugin</artifactId>
+                    <version>${surefire-plugin.version}</version>
+                    <configuration>
+                        <!-- The tag decides, not the name. -->
+                        <includes>
+                            <include>**/*Test.java</include>
+                        </includes>
+                        <groups>integration</groups>
+                        <excludedGroups>slow</excludedGroups>
+                        <forkCount>1</forkCount>
+                        <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                        <!-- As for Surefire. -->
+                        <useModulePath>false</useModulePath>
+                        <argLine>--enable-native-access=ALL-UNNAMED ${test.jvm}</argLine>
+                        <systemPropertyVariables>
+                            <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
+                        </systemPropertyVariables>
+                        <environmentVariables>
+                            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+                            <AWS_ENDPOINT_URL>http://127.0.0.1:1</AWS_ENDPOINT_URL>
+                        </environmentVariables>
+                    </configuration>
+                </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
                     <version>${install-plugin.version}</version>
                 </plugin>
@@ -427,11 +462,17 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>${surefire-plugin.version}</version>
                     <configuration>
-                        <!-- The class path, so that tests in a package see its package-private types without opening modules. -->
+                        <!-- The class path, so that tests in a package see its package-private types without opening modules. Netty and RocksDB
+                             load native code, which newer JDKs warn about. An S3 client without an endpoint must not reach AWS. -->
                         <useModulePath>false</useModulePath>
+                        <argLine>--enable-native-access=ALL-UNNAMED ${test.jvm}</argLine>
                         <systemPropertyVariables>
                             <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
                         </systemPropertyVariables>
+                        <environmentVariables>
+                            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+                            <AWS_ENDPOINT_URL>http://127.0.0.1:1</AWS_ENDPOINT_URL>
+                        </environmentVariables>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -520,6 +561,158 @@
             </build>
         </profile>
 
+        <!-- A test that is asked for with -Dtest or -Dgroups runs whatever its level is. -->
+        <profile>
+            <id>named-test</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups/>
+                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+            </properties>
+        </profile>
+        <profile>
+            <id>named-groups</id>
+            <activation>
+                <property>
+                    <name>groups</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups/>
+            </properties>
+        </profile>
+
+        <!-- The second level: tests with real processes and clients, one at a time. -->
+        <profile>
+            <id>integration</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>integration-test</goal>
+                                    <goal>verify</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
+        <!-- Fails the build if a program that uses the last release would not compile or link. The jar has the classes of its exported packages. -->
+        <profile>
+            <id>released-api</id>
+            <activation>
+                <file>
+                    <exists>src/test/released-api.jar</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>com.github.siom79.japicmp</groupId>
+                        <artifactId>japicmp-maven-plugin</artifactId>
+                        <version>${japicmp-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>cmp</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                        <configuration>
+                            <oldVersion>
+                                <file>
+                                    <path>${project.basedir}/src/test/released-api.jar</path>
+                                </file>
+                            </oldVersion>
+                            <parameter>
+                                <onlyModified>true</onlyModified>
+                                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                                <skipHtmlReport>true</skipHtmlReport>
+                                <skipMarkdownReport>true</skipMarkdownReport>
+                                <skipXmlReport>true</skipXmlReport>
+                            </parameter>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
+        <!-- An S3 server, which the tests start by reflection. It is no test dependency, since exec:java would download it too. Without its
+             back ends for other clouds, and with our version of the AWS SDK. -->
+        <profile>
+            <id>s3proxy</id>
+            <activation>
+                <file>
+                    <exists>src/test/needs-s3proxy</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <configuration>
+                            <additionalClasspathDependencies>
+                                <additionalClasspathDependency>
+                                    <groupId>org.gaul</groupId>
+                                    <artifactId>s3proxy</artifactId>
+                                    <version>${s3proxy.version}</version>
+                                    <exclusions>
+                                        <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>com.azure</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>com.github.openstack4j.core</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>com.github.openstack4j.core.connectors</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>com.google.cloud</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>org.apache.sshd</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>org.jspecify</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>*</artifactId></exclusion>
+                                    </exclusions>
+                                </additionalClasspathDependency>
+                            </additionalClasspathDependencies>
+                        </configuration>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <configuration>
+                            <additionalClasspathDependencies>
+                                <additionalClasspathDependency>
+                                    <groupId>org.gaul</groupId>
+                                    <artifactId>s3proxy</artifactId>
+                                    <version>${s3proxy.version}</version>
+                                    <exclusions>
+                                        <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>com.azure</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>com.github.openstack4j.core</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>com.github.openstack4j.core.connectors</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>com.google.cloud</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>org.apache.sshd</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>org.jspecify</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+                                        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>*</artifactId></exclusion>
+                                    </exclusions>
+                                </additionalClasspathDependency>
+                            </additionalClasspathDependencies>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
         <!-- What finds faults but needs a newer JDK than users do: switches itself on where there is one. -->
         <profile>
             <id>strict</id>
@@ -527,9 +720,9 @@
                 <jdk>[22,)</jdk>
             </activation>
             <properties>
-                <!-- Off: what would have us depend on Guava, forbids arrays and tables by ordinal where they are fast and private, or asks
+                <!-- Off: what would have us depend on Guava or its annotations, forbids arrays and tables by ordinal where they are fast and private, or asks
                      for the future of each write and close of a channel. -->
-                <error-prone.off>-Xep:StringSplitter:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF</error-prone.off>
+                <error-prone.off>-Xep:StringSplitter:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineMeSuggester:OFF</error-prone.off>
                 <error-prone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* ${error-prone.off}</error-prone.plugin>
             </properties>
             <build>
@@ -553,6 +746,9 @@
                                 </path>
                             </annotationProcessorPaths>
                             <compilerArgs>
+                                <!-- Each compiler ends before the optimizing JIT compiler pays for its core. -->
+                                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                                <arg>-J-XX:+UseSerialGC</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
                                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -628,14 +824,6 @@
                                 </goals>
                             </execution>
                         </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <!-- Netty and RocksDB load native code, which newer JDKs warn about. -->
-                            <argLine>--enable-native-access=ALL-UNNAMED</argLine>
-                        </configuration>
                     </plugin>
                     <plugin>
                         <groupId>com.diffplug.spotless</groupId>

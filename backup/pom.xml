@@ -53,37 +53,10 @@
             <artifactId>logback-classic</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>dev.outrigger</groupId>
+            <artifactId>outrigger-test-support</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <!-- An S3 server, which the tests start by reflection. It is no test dependency, since exec:java would download it too. Without its
-                         back ends for other clouds, and with our version of the AWS SDK. -->
-                    <additionalClasspathDependencies>
-                        <additionalClasspathDependency>
-                            <groupId>org.gaul</groupId>
-                            <artifactId>s3proxy</artifactId>
-                            <version>${s3proxy.version}</version>
-                            <exclusions>
-                                <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
-                                <exclusion><groupId>com.azure</groupId><artifactId>*</artifactId></exclusion>
-                                <exclusion><groupId>com.github.openstack4j.core</groupId><artifactId>*</artifactId></exclusion>
-                                <exclusion><groupId>com.github.openstack4j.core.connectors</groupId><artifactId>*</artifactId></exclusion>
-                                <exclusion><groupId>com.google.cloud</groupId><artifactId>*</artifactId></exclusion>
-                                <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
-                                <exclusion><groupId>org.apache.sshd</groupId><artifactId>*</artifactId></exclusion>
-                                <exclusion><groupId>org.jspecify</groupId><artifactId>*</artifactId></exclusion>
-                                <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
-                                <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>*</artifactId></exclusion>
-                            </exclusions>
-                        </additionalClasspathDependency>
-                    </additionalClasspathDependencies>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
 </project>

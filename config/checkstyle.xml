@@ -38,10 +38,10 @@
         <property name="id" value="noStandardStreams"/>
         <property name="files" value="[/\\]examples[/\\]"/>
     </module>
-    <!-- A stress test prints its seed first, and a node that a test starts in a process of its own prints its port. -->
+    <!-- A node that a test starts in a process of its own prints its port. -->
     <module name="SuppressionSingleFilter">
         <property name="id" value="noStandardStreams"/>
-        <property name="files" value="[/\\](StressRun|FewDescriptorsTest)\.java"/>
+        <property name="files" value="[/\\]FewDescriptorsTest\.java"/>
     </module>
     <module name="SuppressionSingleFilter">
         <property name="checks" value="MissingJavadoc|JavadocMethod"/>
@@ -51,6 +51,16 @@
         <property name="checks" value="MissingJavadocMethod"/>
         <!-- Packages that no host can import: there a name may be enough. -->
         <property name="files" value="[/\\](examples|internal|accesslog|concurrent|library|log|openapi|store|admin|scrape|jobs|ops[/\\](cluster|health))[/\\]"/>
+    </module>
+    <module name="SuppressionSingleFilter">
+        <property name="checks" value="MissingJavadocMethod"/>
+        <!-- Deprecated types, whose methods forward to documented ones. -->
+        <property name="files" value="[/\\](http[/\\]BearerAuth|schema[/\\]Schema|KeepRule|location[/\\]S3Settings|peer[/\\]PeerAccess)\.java"/>
+    </module>
+    <!-- Files that are older than the check of their module, and do not pass it. Never add one. -->
+    <module name="SuppressionSingleFilter">
+        <property name="checks" value="HideUtilityClassConstructor"/>
+        <property name="files" value="[/\\]spring-boot-[34][/\\].*[/\\]SpringBootService\.java"/>
     </module>
     <module name="TreeWalker">
         <module name="AvoidStarImport"/>

@@ -17,6 +17,7 @@
     <description>Real nodes that carry the sidecar, and what it is measured with</description>
 
     <modules>
+        <module>test-support</module>
         <module>kv-node</module>
         <module>raft-kv</module>
         <module>log-store</module>
@@ -45,6 +46,26 @@
             <modules>
                 <module>browser</module>
             </modules>
+            <build>
+                <plugins>
+                    <!-- Its tests start nodes with the test classes of the examples. -->
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-jar-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>test-jar</id>
+                                <goals>
+                                    <goal>test-jar</goal>
+                                </goals>
+                                <configuration>
+                                    <skipIfEmpty>true</skipIfEmpty>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <!-- In a profile for the same reason: whole databases. -->
         <profile>
@@ -53,7 +74,7 @@
                 <module>hosts</module>
             </modules>
         </profile>
-        <!-- The hosts have no parent, and so no formatter of their own. -->
+        <!-- The hosts have no parent, and so no formatter and no Checkstyle of their own. -->
         <profile>
             <id>strict</id>
             <activation>
@@ -72,6 +93,26 @@
                                 </includes>
                             </java>
                         </configuration>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-checkstyle-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>hosts</id>
+                                <phase>verify</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                                <inherited>false</inherited>
+                                <configuration>
+                                    <sourceDirectories>
+                                        <sourceDirectory>${project.basedir}/hosts</sourceDirectory>
+                                    </sourceDirectories>
+                                    <includes>*/src/**/*.java</includes>
+                                </configuration>
+                            </execution>
+                        </executions>
                     </plugin>
                 </plugins>
             </build>

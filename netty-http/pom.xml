@@ -39,5 +39,10 @@
             <artifactId>logback-classic</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>dev.outrigger</groupId>
+            <artifactId>outrigger-test-support</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

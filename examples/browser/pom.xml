@@ -66,5 +66,10 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <dependency>
+            <groupId>dev.outrigger</groupId>
+            <artifactId>outrigger-test-support</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

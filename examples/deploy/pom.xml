@@ -41,5 +41,10 @@
             <version>${protobuf-java-util.version}</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>dev.outrigger</groupId>
+            <artifactId>outrigger-test-support</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -36,5 +36,10 @@
             <version>${json-schema-validator.version}</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>dev.outrigger</groupId>
+            <artifactId>outrigger-test-support</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -18,8 +18,6 @@
     <properties>
         <!-- Each test starts a cluster of several processes. Two clusters at a time starve two cores, and elections time out. -->
         <forkCount>1</forkCount>
-        <!-- Tests that kill and separate nodes, or provoke alerts, take minutes. They run with -Dgroups=stress (or alerts) -DexcludedGroups= -->
-        <excludedGroups>stress | alerts</excludedGroups>
     </properties>
 
     <dependencies>
@@ -54,6 +52,11 @@
         <dependency>
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.outrigger</groupId>
+            <artifactId>outrigger-test-support</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>

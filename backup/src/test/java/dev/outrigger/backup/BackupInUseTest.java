@@ -29,10 +29,12 @@ import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup exists at least until the last restore that uses it has ended. */
+@Tag("integration")
 class BackupInUseTest {
 
     private static final TableName USERS = new TableName("users");
@@ -73,7 +75,6 @@ class BackupInUseTest {
     private void collectGarbage() {
         node.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}");
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.jobs("gc").stream()
                         .allMatch(gc -> gc.optionalString("finished_at").isPresent()));
     }
@@ -83,7 +84,6 @@ class BackupInUseTest {
         node.store().setHook(StoreHooks.blockingReads("shard-0-users", release));
         String job = jobIdOf(node.post("/restore", backupRequest("good", OVERWRITE)));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> restores().stream()
                         .anyMatch(restore -> restore.optionalString("job_id").isPresent()));
         return job;

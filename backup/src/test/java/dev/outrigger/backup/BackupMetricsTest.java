@@ -19,6 +19,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,7 +72,6 @@ class BackupMetricsTest {
         node.store().setHook(StoreHooks.failing(Operation.PUT_IF_ABSENT, "b1-cluster-metadata.json"));
         String job = jobIdOf(node.post("/backup?wait=0", backupRequest("b1")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(job).optionalString("last_error").isPresent());
         assertThat(MetricsText.of(node)).contains(ENDED + "\"completed\"} 0", ENDED + "\"failed\"} 0");
         node.store().setHook(StoreHooks.NONE);
@@ -86,16 +86,16 @@ class BackupMetricsTest {
     }
 
     @Test
+    @Tag("slow")
     void aFailedJobIsCountedOnceAndACanceledJobIsNotCounted() {
         node.store().setHook(StoreHooks.failing(Operation.PUT_IF_ABSENT, "cluster-metadata.json"));
         String failed = jobIdOf(node.post("/backup?wait=0", backupRequest("b1")));
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
+        Awaitility.await().until(() -> {
             node.advance(Duration.ofMinutes(10));
             return node.job(failed).string("state").equals("failed");
         });
         String canceled = jobIdOf(node.post("/backup?wait=0", backupRequest("b2")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(canceled).optionalString("last_error").isPresent());
         node.post("/jobs/" + canceled + "/cancel", "");
         node.await(canceled, "canceled");

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -254,6 +255,7 @@ class BackupRoutesTest {
     }
 
     @Test
+    @Tag("slow")
     void aResultThatIsTooLargeListsFailedTablesFirst() throws Exception {
         node.tables.setListener(new StepListener() {
             @Override

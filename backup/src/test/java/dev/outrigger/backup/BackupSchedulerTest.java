@@ -18,9 +18,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("integration")
 class BackupSchedulerTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -66,7 +68,7 @@ class BackupSchedulerTest {
     }
 
     private void awaitBackups(int count) {
-        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        Awaitility.await().untilAsserted(() -> {
             node.wakeQueue();
             assertThat(ids()).hasSize(count);
         });
@@ -76,7 +78,6 @@ class BackupSchedulerTest {
     /** Waits until no task runs or is due. */
     private void awaitIdle() {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> json(node.get("/jobs?limit=1000")).objects("jobs").stream()
                         .allMatch(job -> isScheduled(job)
                                 || job.optionalString("finished_at").isPresent()));
@@ -190,13 +191,11 @@ class BackupSchedulerTest {
         node.store().setHook(StoreHooks.failingAlways());
         for (int hour = 0; hour < 8; hour++) {
             node.advance(HOUR);
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> pendingJobs().size() >= 1);
+            Awaitility.await().until(() -> pendingJobs().size() >= 1);
         }
         node.store().setHook(StoreHooks.NONE);
         node.advance(HOUR);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+        Awaitility.await().until(() -> {
             node.wakeQueue();
             return !ids().isEmpty();
         });
@@ -215,13 +214,9 @@ class BackupSchedulerTest {
             }
         });
         node.advance(HOUR);
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node.jobs("backup").size() == 1);
+        Awaitility.await().until(() -> node.jobs("backup").size() == 1);
         node.advance(HOUR);
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node.jobs("schedule").size() == 3);
+        Awaitility.await().until(() -> node.jobs("schedule").size() == 3);
         assertThat(node.jobs("backup")).hasSize(1); // A backup is still running.
         release.countDown();
         awaitBackups(1);
@@ -258,9 +253,7 @@ class BackupSchedulerTest {
     }
 
     private void awaitBackupJob(Predicate<JsonObject> condition) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node.jobs("backup").stream().anyMatch(condition));
+        Awaitility.await().until(() -> node.jobs("backup").stream().anyMatch(condition));
     }
 
     @Test
@@ -272,7 +265,7 @@ class BackupSchedulerTest {
         }
         List<String> before = ids();
         node.advance(HOUR);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        Awaitility.await().untilAsserted(() -> {
             node.wakeQueue();
             assertThat(ids()).hasSize(2).doesNotContain(before.get(1)).contains(before.get(0));
         });
@@ -301,7 +294,6 @@ class BackupSchedulerTest {
         assertThat(MetricsText.of(node)).contains("outrigger_backup_shards{state=\"missing\"} 1");
         restart(policy);
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .untilAsserted(() ->
                         assertThat(MetricsText.of(node)).contains("outrigger_backup_shards{state=\"missing\"} 1"));
     }
@@ -337,9 +329,7 @@ class BackupSchedulerTest {
 
     private void awaitScrub(int number) {
         node.advance(DAY);
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node.jobs("scrub").size() == number);
+        Awaitility.await().until(() -> node.jobs("scrub").size() == number);
         awaitIdle();
     }
 }

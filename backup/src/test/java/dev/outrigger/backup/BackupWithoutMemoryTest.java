@@ -77,9 +77,7 @@ class BackupWithoutMemoryTest {
         String job = jobIdOf(node.post(path, request));
         for (int waits = 1; waits <= 6; waits++) {
             int expected = waits;
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> node.job(job).longValue("waits") == expected);
+            Awaitility.await().until(() -> node.job(job).longValue("waits") == expected);
             full.set(waits < 6);
             node.advance(Duration.ofMinutes(5));
         }
@@ -90,7 +88,6 @@ class BackupWithoutMemoryTest {
         full.set(true);
         String job = jobIdOf(node.post(path, request));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(job).optionalString("last_error").isPresent());
         assertThat(node.job(job).string("state")).isEqualTo("pending");
         assertThat(node.job(job).string("last_error"))

@@ -14,10 +14,12 @@ import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Regression: a job that was canceled between two attempts left its lock, files or plan, because its handler was not called. */
+@Tag("integration")
 class CanceledJobTest {
 
     private static final TableName USERS = new TableName("users");
@@ -48,7 +50,6 @@ class CanceledJobTest {
 
     private void awaitRetry(String job) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(job).string("state").equals("pending")
                         && node.job(job).optionalString("last_error").isPresent());
     }
@@ -89,7 +90,6 @@ class CanceledJobTest {
         node.advance(Duration.ofMinutes(1));
 
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(node.stored("b1").names()).containsExactly("b1-cluster-metadata.json"));
         assertThat(node.stored("b1").manifest()).isEmpty(); // There is a tombstone.
     }
@@ -104,7 +104,7 @@ class CanceledJobTest {
         assertThat(node.job(job).longValue("waits")).isPositive();
         assertThat(node.job(job).string("last_error")).isEqualTo("the store of backups does not answer, or refuses");
         node.store().setHook(StoreHooks.NONE);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+        Awaitility.await().until(() -> {
             node.advance(Duration.ofMinutes(10)); // The garbage collection may have failed before, and wait.
             return node.stored("b1").names().size() == 1;
         });
@@ -146,7 +146,7 @@ class CanceledJobTest {
     }
 
     private void untilItEnds(String job) {
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
+        Awaitility.await().until(() -> {
             node.advance(Duration.ofMinutes(10));
             return node.job(job).string("state").equals("failed");
         });
@@ -201,9 +201,7 @@ class CanceledJobTest {
             }
         });
         String job = jobIdOf(node.post("/backup?wait=0", backupRequest("b1")));
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node.stored("b1").isLocked());
+        Awaitility.await().until(() -> node.stored("b1").isLocked());
         assertThat(json(cancel(job)).string("state")).isEqualTo("running");
         release.countDown();
         node.await(job, "canceled");

@@ -227,9 +227,7 @@ class CatalogRoutesTest {
             }
         });
         String job = jobIdOf(node.delete("/backups?writer=node-1&own=true&last=true&location=" + TEST_LOCATION));
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node.job(job).longValue("waits") > 0);
+        Awaitility.await().until(() -> node.job(job).longValue("waits") > 0);
         assertThat(node.backUp("b2")).startsWith("200 ");
         node.store().setHook(StoreHooks.NONE);
         node.advance(Duration.ofMinutes(10));
@@ -248,7 +246,6 @@ class CatalogRoutesTest {
                 .endsWith("Retry-After: 5");
         node.restart();
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .untilAsserted(() ->
                         assertThat(node.stored("b1").namesWithoutTombstone()).isEmpty());
     }
@@ -270,7 +267,6 @@ class CatalogRoutesTest {
             node.store().setHook(StoreHooks.failing(Operation.PUT_IF_ABSENT, "b1-cluster-metadata.json"));
             String job = jobIdOf(other.post("/backup?wait=0", backupRequest("b1")));
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
                     .until(() -> other.job(job).optionalString("last_error").isPresent());
             node.store().setHook(StoreHooks.NONE);
             assertThat(other.delete("/backups/b1?unfinished=true&location=" + TEST_LOCATION))

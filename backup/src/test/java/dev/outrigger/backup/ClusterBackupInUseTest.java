@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.http.Method;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +39,6 @@ class ClusterBackupInUseTest {
         String job =
                 jobIdOf(cluster.node("n1").post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> cluster.node("n2")
                         .get("/backups/b1?location=" + TestCluster.TEST_LOCATION)
                         .contains(job));
@@ -59,7 +57,7 @@ class ClusterBackupInUseTest {
     }
 
     private void awaitNoMarker() {
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> markers().isEmpty());
+        Awaitility.await().until(() -> markers().isEmpty());
     }
 
     @Test

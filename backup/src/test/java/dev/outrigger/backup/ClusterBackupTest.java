@@ -25,10 +25,12 @@ import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three complete nodes that back up and restore together, used through their routes. */
+@Tag("integration")
 class ClusterBackupTest {
 
     @TempDir
@@ -51,7 +53,7 @@ class ClusterBackupTest {
     }
 
     private void awaitEverywhere(String content) {
-        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        Awaitility.await().untilAsserted(() -> {
             for (TestCluster.Node node : cluster.nodes.values()) {
                 assertThat(node.files(UPPER)).as(node.name).isEqualTo(Map.of("shards/2/c", content));
             }
@@ -97,10 +99,8 @@ class ClusterBackupTest {
             assertThat(node.files(UPPER)).as(node.name).isEqualTo(Map.of("shards/2/c", "c at n3"));
             assertThat(node.tables.leftovers()).as(node.name).isEmpty();
         }
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.plans.list().isEmpty());
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> node("n3").isReady());
+        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> node("n3").isReady());
     }
 
     @Test
@@ -131,7 +131,7 @@ class ClusterBackupTest {
         String job = jobIdOf(node("n1").post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
         failed.await();
         node("n3").store.setHook(StoreHooks.NONE);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+        Awaitility.await().until(() -> {
             cluster.clock.jump(Duration.ofDays(-1));
             cluster.clock.advance(Duration.ofSeconds(2));
             return node("n1").job(job).string("state").equals("completed");
@@ -143,22 +143,16 @@ class ClusterBackupTest {
         node("n1").post("/backup", backupRequest("b1"));
         node("n3").close();
         String job = jobIdOf(node("n1").post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node("n1").job(job).object("progress").longValue("done_shards") == 6);
+        Awaitility.await().until(() -> node("n1").job(job).object("progress").longValue("done_shards") == 6);
         node("n1").close();
         node("n3").start();
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node("n3").files(UPPER).equals(Map.of("shards/2/c", "c at n3")));
+        Awaitility.await().until(() -> node("n3").files(UPPER).equals(Map.of("shards/2/c", "c at n3")));
         assertThat(cluster.plans.list()).hasSize(1);
         node("n1").start();
         assertThat(node("n1").await(job, "completed").object("result").string("status"))
                 .isEqualTo("completed");
         awaitEverywhere("c at n3");
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
     }
 
     @Test
@@ -169,16 +163,12 @@ class ClusterBackupTest {
         node("n1").await(job, "running");
         assertThat(node("n1").post("/jobs/" + job + "/cancel", "")).startsWith("200 ");
         node("n1").await(job, "canceled");
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
         for (TestCluster.Node node : cluster.nodes.values()) {
             assertThat(node.files(UPPER)).isEqualTo(Map.of("shards/2/c", "c at " + node.name));
         }
         node("n3").start();
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node("n2").tables.leftovers().isEmpty());
+        Awaitility.await().until(() -> node("n2").tables.leftovers().isEmpty());
     }
 
     @Test
@@ -193,9 +183,7 @@ class ClusterBackupTest {
             }
         });
         String job = jobIdOf(node("n1").post("/backup?wait=0", backupRequest("b1")));
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> !node("n2").jobs("backup-shards").isEmpty());
+        Awaitility.await().until(() -> !node("n2").jobs("backup-shards").isEmpty());
         assertThat(node("n1").post("/jobs/" + job + "/cancel", "")).startsWith("200 ");
         node("n1").await(job, "canceled");
         release.countDown();
@@ -210,7 +198,6 @@ class ClusterBackupTest {
         node("n2").store.setHook(StoreHooks.blocking(Operation.COMMIT, "shard", release));
         String job = jobIdOf(node("n1").post("/backup?wait=0", backupRequest("b1", "\"table_names\":[\"lower\"]")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node("n1")
                         .job(job)
                         .object("progress")
@@ -252,12 +239,10 @@ class ClusterBackupTest {
             }
         });
         String job = jobIdOf(node("n3").post("/backup?wait=0", backupRequest("b1")));
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !committed.isEmpty());
+        Awaitility.await().until(() -> !committed.isEmpty());
         node("n3").close();
         node("n3").start();
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node("n1").jobs("backup-shards").size() == 2);
+        Awaitility.await().until(() -> node("n1").jobs("backup-shards").size() == 2);
         release.countDown();
         assertThat(node("n3").await(job, "completed").object("result").string("status"))
                 .isEqualTo("completed");
@@ -270,11 +255,10 @@ class ClusterBackupTest {
         node("n3").reachable = false;
         String job = jobIdOf(node("n1").post("/backup?wait=0", backupRequest("b1")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() ->
                         node("n1").job(job).object("progress").string("phase").equals("table upper"));
         cluster.leaders.put(2, "n1");
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+        Awaitility.await().until(() -> {
             cluster.clock.advance(Duration.ofSeconds(3));
             return node("n1").job(job).string("state").equals("completed");
         });
@@ -307,9 +291,7 @@ class ClusterBackupTest {
             }
         });
         node("n1").post("/backup?wait=0", backupRequest("b1"));
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> !node("n2").jobs("backup-shards").isEmpty());
+        Awaitility.await().until(() -> !node("n2").jobs("backup-shards").isEmpty());
         String job = node("n2").jobs("backup-shards").get(0).string("id");
         node("n2").reachable = false; // so it gets no message from any member
         cluster.clock.advance(Duration.ofSeconds(31));

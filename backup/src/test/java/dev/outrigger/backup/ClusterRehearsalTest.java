@@ -15,10 +15,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** In a cluster, each member rehearses the restore of the shards that it leads. */
+@Tag("integration")
 class ClusterRehearsalTest {
 
     private static final String LOCATION = "{\"location\":\"" + TestCluster.TEST_LOCATION + "\"}";
@@ -73,10 +75,9 @@ class ClusterRehearsalTest {
         cluster.node("n3").reachable = false;
         String job = prove();
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> cluster.node("n1").job(job).string("state").equals("running"));
         cluster.leaders.put(2, "n2");
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+        Awaitility.await().until(() -> {
             cluster.clock.advance(Duration.ofSeconds(3));
             return cluster.node("n1").job(job).string("state").equals("completed");
         });
@@ -87,15 +88,11 @@ class ClusterRehearsalTest {
     void theEndOfARestoreDoesNotRemoveWhatARehearsalHasStaged() throws Exception {
         cluster.node("n3").store.setHook(StoreHooks.blockingReads("shard-2", release));
         String job = prove();
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> !cluster.node("n3").tables.staged().isEmpty());
+        Awaitility.await().until(() -> !cluster.node("n3").tables.staged().isEmpty());
         String restore = jobIdOf(cluster.node("n2")
                 .post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\",\"table_names\":[\"lower\"]")));
         cluster.node("n2").await(restore, "completed");
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
         release.countDown();
         assertThat(cluster.node("n1").await(job, "completed").object("result").string("proven_by"))
                 .isEqualTo("restore");
@@ -106,18 +103,14 @@ class ClusterRehearsalTest {
     void aRestoreStopsTheRehearsalOfAllMembersUntilItHasEnded() throws Exception {
         busy.set(true);
         String job = prove();
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> !cluster.node("n3").tables.staged().isEmpty());
+        Awaitility.await().until(() -> !cluster.node("n3").tables.staged().isEmpty());
         String restore =
                 jobIdOf(cluster.node("n2").post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
         assertThat(cluster.node("n1").await(job, "pending").string("last_error"))
                 .isEqualTo("a restore has priority; this job begins again after it");
         busy.set(false);
         cluster.node("n2").await(restore, "completed");
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
         cluster.clock.advance(Duration.ofMinutes(1));
         cluster.node("n1").post("/gc?dry_run=true", LOCATION); // wakes the queue
         assertThat(cluster.node("n1").await(job, "completed").object("result").string("proven_by"))

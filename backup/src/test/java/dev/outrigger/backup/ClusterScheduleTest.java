@@ -63,7 +63,6 @@ class ClusterScheduleTest {
         advanceClock(HOUR);
 
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(count("schedule", "completed")).isEqualTo(6L * times));
     }
 
@@ -71,10 +70,10 @@ class ClusterScheduleTest {
     void aLastBackupInTheFutureDelaysNoOther() throws Exception {
         cluster.clock.jump(Duration.ofDays(365));
         advance(1);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> count("backup", "completed") == 1);
+        Awaitility.await().until(() -> count("backup", "completed") == 1);
         cluster.clock.jump(Duration.ofDays(-365));
         advance(2);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> count("backup", "completed") == 2);
+        Awaitility.await().until(() -> count("backup", "completed") == 2);
         assertThat(backups()).hasSize(2);
     }
 
@@ -90,7 +89,6 @@ class ClusterScheduleTest {
         });
         advanceClock(HOUR);
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> cluster.nodes.values().stream()
                                 .flatMap(node -> node.jobs("schedule").stream())
                                 .filter(job -> job.longValue("attempts") > 0
@@ -100,18 +98,18 @@ class ClusterScheduleTest {
         cluster.plans.setListener(StepListener.NONE);
         advanceClock(Duration.ofMinutes(1));
 
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> count("backup", "completed") == 1);
+        Awaitility.await().until(() -> count("backup", "completed") == 1);
         assertThat(backups()).hasSize(1);
     }
 
     @Test
     void eachScheduledJobRunsOnOneMember() throws Exception {
         advance(1);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> count("backup", "completed") == 1);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> count("scrub", "completed") == 1);
+        Awaitility.await().until(() -> count("backup", "completed") == 1);
+        Awaitility.await().until(() -> count("scrub", "completed") == 1);
         assertThat(backups()).hasSize(1);
         advance(2);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> count("backup", "completed") == 2);
+        Awaitility.await().until(() -> count("backup", "completed") == 2);
         assertThat(backups()).hasSize(2);
         assertThat(cluster.plans.list())
                 .extracting(stored -> stored.restore().value())

@@ -20,10 +20,12 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A table that is missing from later backups counts as lost, until the host or an operator says that it was dropped. */
+@Tag("integration")
 class DroppedTableTest {
 
     private static final TableName ORDERS = new TableName("orders");
@@ -67,7 +69,6 @@ class DroppedTableTest {
 
     private void awaitEnd(String type) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.jobs(type).stream()
                         .allMatch(job -> job.optionalString("finished_at").isPresent()));
     }
@@ -178,7 +179,6 @@ class DroppedTableTest {
         node.store().setHook(StoreHooks.failingAlways());
         node.backups.tableDropped(ORDERS);
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.jobs("dropped-table").stream()
                         .anyMatch(job -> job.optionalString("last_error").isPresent()));
         node.close();

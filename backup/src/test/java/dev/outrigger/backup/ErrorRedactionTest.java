@@ -41,7 +41,6 @@ class ErrorRedactionTest {
     /** Waits until each job has failed at least once or has ended. */
     private void awaitFailures() {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> json(node.get("/jobs?limit=1000")).objects("jobs").stream()
                         .allMatch(job -> job.optionalString("last_error").isPresent()

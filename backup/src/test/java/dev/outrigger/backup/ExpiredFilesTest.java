@@ -46,7 +46,6 @@ class ExpiredFilesTest {
 
     private static void awaitEndOfJobs(TestNode node) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.jobs("gc").stream()
                         .allMatch(job -> job.optionalString("finished_at").isPresent()));
     }

@@ -25,6 +25,7 @@ import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.TestDirectoryStore;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.StressRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestNode.backupRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ class RefusedClusterRestoreTest {
 
     private static void await(CountDownLatch latch) throws IOException {
         try {
-            latch.await(10, TimeUnit.SECONDS);
+            latch.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             throw new InterruptedIOException();
         }

@@ -26,11 +26,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** A rehearsal restores a backup beside the live tables, compares it with what was backed up, and removes it. */
+@Tag("integration")
 class RestoreRehearsalTest {
 
     private static final String LOCATION = "{\"location\":\"" + TEST_LOCATION + "\"}";
@@ -137,9 +139,7 @@ class RestoreRehearsalTest {
         List<String> before = metrics();
         node.await(jobIdOf(node.delete("/backups/b1" + AT_LOCATION + "&last=true")), "completed");
         node.restart();
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(metrics()).isEqualTo(before));
+        Awaitility.await().untilAsserted(() -> assertThat(metrics()).isEqualTo(before));
     }
 
     @Test
@@ -193,7 +193,7 @@ class RestoreRehearsalTest {
         node.backUp("b1");
         node.tables.usableBytes(100);
         node.advance(DAY);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+        Awaitility.await().until(() -> {
             node.wakeQueue();
             return !node.jobs("prove").isEmpty();
         });
@@ -301,9 +301,7 @@ class RestoreRehearsalTest {
     }
 
     private void awaitStaged() {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> !node.tables.staged().isEmpty());
+        Awaitility.await().until(() -> !node.tables.staged().isEmpty());
     }
 
     @Test
@@ -355,7 +353,6 @@ class RestoreRehearsalTest {
         node.store().setHook(StoreHooks.failing(Operation.READ, ".tar.zst"));
         String job = prove("b1");
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(job).optionalString("last_error").isPresent());
         node.restart();
         node.store().setHook(StoreHooks.NONE);
@@ -372,7 +369,7 @@ class RestoreRehearsalTest {
         node.store().delete(new ObjectName("shard-0-users-b3.tar.zst"));
         node.await(jobIdOf(node.post("/backups/b3/verify", LOCATION)), "completed");
         node.advance(DAY);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        Awaitility.await().untilAsserted(() -> {
             node.wakeQueue();
             assertThat(backup("b2").optionalString("proven_by")).contains("restore");
         });

@@ -86,7 +86,6 @@ class RetentionHistoryTest {
         String job = jobIdOf(node.post("/gc", "{\"location\":\"" + location + "\"}"));
         node.await(job, "completed");
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.jobs("gc").stream()
                         .allMatch(gc -> gc.optionalString("finished_at").isPresent()));
     }

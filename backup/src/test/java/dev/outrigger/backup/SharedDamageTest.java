@@ -15,10 +15,12 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node finds damage, and another deletes backups. */
+@Tag("integration")
 class SharedDamageTest {
 
     private static final String LOCATION = "{\"location\":\"" + TestCluster.TEST_LOCATION + "\"}";
@@ -102,7 +104,6 @@ class SharedDamageTest {
                 .startsWith("200 ");
         cluster.clock.advance(Duration.ofHours(1));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.jobs("gc").stream()
                         .allMatch(gc -> gc.optionalString("finished_at").isPresent()));
     }

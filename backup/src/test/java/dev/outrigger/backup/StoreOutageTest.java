@@ -23,10 +23,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups and restores while the store does not answer for ten minutes, again and again. */
+@Tag("slow")
 class StoreOutageTest {
 
     private static final int OUTAGES = 10;
@@ -104,7 +106,7 @@ class StoreOutageTest {
     /** Lets time pass while the job waits. Fails if its progress decreases. */
     private JsonObject awaitEnd(String job) {
         AtomicLong done = new AtomicLong();
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
+        Awaitility.await().until(() -> {
             if (node.job(job).string("state").equals("pending")) {
                 node.advance(Duration.ofMinutes(1));
             }

@@ -95,21 +95,24 @@ final class TestCluster implements AutoCloseable {
         }
 
         Node start() throws IOException {
+            return start(builder ->
+                    builder.plans(plans).writer("cluster").cluster(this, PeerAccess.of(PeerCredentials.none())));
+        }
+
+        /** @param membership makes the node a member */
+        Node start(UnaryOperator<BackupsBuilder> membership) throws IOException {
             AllowedLocations roots = AllowedLocations.of(List.of(Location.parse("s3://bucket")));
             BackupsBuilder builder = Backups.builder(
                             name, "kv-node", "1.0", this, tables, directory.resolve(name + "-ops"))
                     .root("s3://bucket")
-                    .plans(plans)
-                    .writer("cluster")
                     .clock(clock)
                     .nanoTime(clock)
-                    .cluster(this, PeerAccess.of(PeerCredentials.none()))
                     .peerClient(TestCluster.this::deliver, Duration.ofMillis(20))
                     .opener(location -> {
                         roots.check(location);
                         return store;
                     });
-            backups = settings.apply(builder).open();
+            backups = settings.apply(membership.apply(builder)).open();
             sidecar = new TestSidecar();
             backups.install(sidecar);
             sidecar.start();
@@ -148,7 +151,6 @@ final class TestCluster implements AutoCloseable {
 
         JsonObject await(String job, String state) {
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(job(job).string("state")).isEqualTo(state));
             return job(job);
         }

@@ -154,9 +154,7 @@ final class TestNode implements AutoCloseable {
 
     /** Waits for the response, and returns it as text. */
     static String awaitResponse(Response response) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> !responseText(response).equals("not yet"));
+        Awaitility.await().until(() -> !responseText(response).equals("not yet"));
         return responseText(response);
     }
 
@@ -213,7 +211,6 @@ final class TestNode implements AutoCloseable {
     /** Waits until a job is in a state, and returns the job. */
     JsonObject await(String job, String state) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(job(job).string("state")).isEqualTo(state));
         return job(job);
     }

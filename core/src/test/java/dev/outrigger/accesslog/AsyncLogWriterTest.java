@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Level;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogCapture;
 import dev.outrigger.ops.AuditLog;
-import java.time.Duration;
+import dev.outrigger.testing.Timeouts;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -164,8 +164,8 @@ final class AsyncLogWriterTest {
         assertThat(first.toCompletableFuture()).isNotDone();
         assertThat(second.toCompletableFuture()).isNotDone();
         hold.countDown();
-        assertThat(first).succeedsWithin(Duration.ofSeconds(10));
-        assertThat(second).succeedsWithin(Duration.ofSeconds(10));
+        assertThat(first).succeedsWithin(Timeouts.WAIT);
+        assertThat(second).succeedsWithin(Timeouts.WAIT);
         await().untilAsserted(() ->
                 assertThat(audit.lines()).containsExactly(line("before", "", 1, ""), line("before", "", 2, "")));
         assertThat(log.dropped()).isZero();

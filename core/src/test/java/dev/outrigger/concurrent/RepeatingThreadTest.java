@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.file.internal.OtherProcess;
 import dev.outrigger.log.Log;
+import dev.outrigger.testing.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -49,7 +50,7 @@ class RepeatingThreadTest {
             return LONG.toNanos();
         });
         thread.start();
-        assertThat(started.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(started.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         thread.wake();
         proceed.countDown();
         await().untilAtomic(runs, count -> assertThat(count).isEqualTo(2));

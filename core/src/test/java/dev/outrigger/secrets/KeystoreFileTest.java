@@ -1,9 +1,9 @@
 package dev.outrigger.secrets;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.file.internal.OtherProcess;
+import dev.outrigger.testing.Timeouts;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class KeystoreFileTest {
         String error = new KeystoreFile(path).withLock(() -> {
             CompletableFuture<Void> second = CompletableFuture.runAsync(() -> Writer.main(file));
             String inAnotherProcess = errorInAnotherProcess(path);
-            assertThat(second).failsWithin(10, SECONDS).withThrowableThat().withMessageContaining(BUSY);
+            assertThat(second).failsWithin(Timeouts.WAIT).withThrowableThat().withMessageContaining(BUSY);
             return inAnotherProcess;
         });
         assertThat(error).contains(BUSY);

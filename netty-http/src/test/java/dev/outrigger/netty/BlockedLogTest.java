@@ -12,10 +12,12 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.internal.server.LogCapture;
+import dev.outrigger.testing.Timeouts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The log of the host waits for ever, for example since nobody reads the standard output of its container. */
@@ -67,6 +69,7 @@ class BlockedLogTest {
 
     /** The process once could not end, since its shutdown hook waited for the event loop. */
     @Test
+    @Tag("slow")
     void aHandlerThatLogsOnTheEventLoopDoesNotKeepTheSidecarFromClosing() throws InterruptedException {
         CountDownLatch logging = new CountDownLatch(1);
         CountDownLatch read = new CountDownLatch(1);
@@ -79,7 +82,7 @@ class BlockedLogTest {
         try (LogCapture log = LogCapture.of("outrigger", Level.INFO)) {
             log.beforeAppend(() -> awaitUninterruptibly(read));
             CompletableFuture.runAsync(() -> SidecarClient.get(sidecar, "/stuck"));
-            assertThat(logging.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(logging.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(CompletableFuture.runAsync(sidecar::close)).succeedsWithin(Duration.ofSeconds(40));
             read.countDown();
         } finally {

@@ -18,6 +18,7 @@ import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
+import dev.outrigger.testing.FaultTable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -37,9 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code /api/v1/status} of one member says about the others. */
 @Tag("slow")
+@Tag("latency")
 final class ClusterStatusTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final String ALL_IS_WELL = "{\"health\":\"healthy\",\"message\":\"All is well\",";
 
     /** Trusts the authority of the tests' certificates. */
@@ -56,9 +57,7 @@ final class ClusterStatusTest {
     }
 
     private void awaitStatus(String name, String start) {
-        await(name)
-                .atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.status(name)).startsWith(start));
+        await(name).untilAsserted(() -> assertThat(cluster.status(name)).startsWith(start));
     }
 
     private static String message(String health, String message) {
@@ -72,7 +71,6 @@ final class ClusterStatusTest {
         cluster.start("n3", 0, 1, 4, 5);
         for (String name : new String[] {"n1", "n2"}) {
             await(name)
-                    .atMost(PATIENCE)
                     .until(() -> cluster.status(name)
                             .contains("{\"members\":3,\"self\":\"" + name
                                     + "\",\"not_well\":[],\"missing_shards\":{\"count\":0,"));
@@ -125,27 +123,22 @@ final class ClusterStatusTest {
     }
 
     /** Waits until n1 shows a fault of n3 as {@code docs/troubleshooting.md} says for another node. */
-    private void awaitOnAnotherNode(String fault) throws IOException {
+    private void awaitOnAnotherNode(String fault) {
         awaitRow(fault, "another node");
     }
 
-    private void awaitRow(String fault, String on) throws IOException {
-        String start = "| " + fault + " | " + on + " |";
-        String row = Files.readAllLines(Path.of("../docs/troubleshooting.md")).stream()
-                .filter(line -> line.startsWith(start))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no row: " + start));
-        String[] cells = row.substring(start.length()).replace("`", "").strip().split(" \\| ");
-        await(start).atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
-            assertThat(cluster.statusCode("n1", "/livez")).hasToString(cells[0]);
-            assertThat(cluster.statusCode("n1", "/ready")).hasToString(cells[1]);
-            assertThat(cluster.statusCode("n1", "/health/quick")).hasToString(cells[2]);
-            assertThat(cluster.status("n1")).contains("\"message\":\"" + cells[3] + "\",");
-            if (!cells[4].equals("-")) {
-                assertThat(cluster.metrics("n1").lines()).contains(cells[4]);
+    private void awaitRow(String fault, String on) {
+        FaultTable.Row row = FaultTable.row(fault, on);
+        FaultTable.awaitShown(row.name(), () -> {
+            assertThat(cluster.statusCode("n1", "/livez")).hasToString(row.livez());
+            assertThat(cluster.statusCode("n1", "/ready")).hasToString(row.ready());
+            assertThat(cluster.statusCode("n1", "/health/quick")).hasToString(row.quick());
+            assertThat(cluster.status("n1")).contains("\"message\":\"" + row.status() + "\",");
+            if (!row.metric().isEmpty()) {
+                assertThat(cluster.metrics("n1").lines()).contains(row.metric());
             }
-            if (!cells[5].equals("-")) {
-                assertThat(log.lines()).anyMatch(line -> line.contains("node-n1: " + cells[5]));
+            if (!row.log().isEmpty()) {
+                assertThat(log.lines()).anyMatch(line -> line.contains("node-n1: " + row.log()));
             }
         });
     }
@@ -255,7 +248,7 @@ final class ClusterStatusTest {
             throw new AssertionError("the log throws");
         });
         full.set(true);
-        await().atMost(PATIENCE).until(() -> Log.failures() > failures);
+        await().until(() -> Log.failures() > failures);
         awaitStatus("n1", message("degraded", "n3: Not well: disk"));
         full.set(false);
         awaitOnAnotherNode("throwing log appender");

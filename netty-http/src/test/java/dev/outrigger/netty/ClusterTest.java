@@ -29,9 +29,11 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Calls the cluster's routes of a complete sidecar over HTTP. */
+@Tag("integration")
 final class ClusterTest {
 
     private static final String LEAVING = "{\"status\":\"leaving\"}";

@@ -10,9 +10,11 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.ops.OptionalRoute;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the route registry and the OpenAPI document of a sidecar with different settings. */
+@Tag("documents")
 final class DocumentationTest {
 
     private static final String READER = "Bearer r3ad";

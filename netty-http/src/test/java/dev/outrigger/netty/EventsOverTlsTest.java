@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests event streams over TLS, with each transport. */
 @ParameterizedClass
 @MethodSource("transports")
+@Tag("integration")
 final class EventsOverTlsTest {
 
     private static final TestCertificates CERTIFICATES = TestCertificates.get();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.netty.internal.server.RawClient;
+import dev.outrigger.testing.Timeouts;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +34,7 @@ class FewDescriptorsTest {
 
     @AfterEach
     void stop() throws InterruptedException {
-        node.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+        node.destroyForcibly().waitFor(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Test
@@ -72,7 +73,6 @@ class FewDescriptorsTest {
     /** Waits for a line, and returns what follows its start. */
     private static String awaitLine(Path log, String start) {
         return await(start)
-                .atMost(Duration.ofSeconds(30))
                 .until(
                         () -> Files.readString(log)
                                 .lines()

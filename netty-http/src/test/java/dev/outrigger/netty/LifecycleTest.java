@@ -13,6 +13,7 @@ import dev.outrigger.http.Access;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.testing.Timeouts;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
@@ -109,7 +110,7 @@ final class LifecycleTest {
                 })
                 .start();
         CompletableFuture<Void> closed = CompletableFuture.runAsync(sidecar::close);
-        assertThat(shuttingDown.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(shuttingDown.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
         assertThat(SidecarClient.statusCode(sidecar, "/ping")).isEqualTo(200);
         proceed.countDown();
@@ -162,18 +163,20 @@ final class LifecycleTest {
                 .start();
         CompletableFuture<String> answer = CompletableFuture.supplyAsync(
                 () -> SidecarClient.get(sidecar, "/slow").body());
-        assertThat(working.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(working.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         Thread closer = new Thread(() -> {
             sidecar.close(Duration.ofHours(1));
             interruptedAfterwards.complete(Thread.currentThread().isInterrupted());
         });
         closer.start();
         closer.interrupt();
-        assertThat(interruptedInWork.get(10, TimeUnit.SECONDS)).isFalse();
+        assertThat(interruptedInWork.get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS))
+                .isFalse();
         assertThat(SidecarClient.statusCode(sidecar, "/ping")).isEqualTo(200);
         proceed.countDown();
-        assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo("done");
-        assertThat(interruptedAfterwards.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(answer.get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("done");
+        assertThat(interruptedAfterwards.get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS))
+                .isTrue();
     }
 
     @Test
@@ -189,11 +192,11 @@ final class LifecycleTest {
                 .start();
         CompletableFuture<String> answer = CompletableFuture.supplyAsync(
                 () -> SidecarClient.get(sidecar, "/slow").body());
-        assertThat(working.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(working.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         CompletableFuture<Void> closed = CompletableFuture.runAsync(sidecar::close);
         await().until(() -> SidecarClient.statusCode(sidecar, "/ready") == 503);
         proceed.countDown();
-        assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo("done");
+        assertThat(answer.get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("done");
         closed.get(10, TimeUnit.SECONDS);
     }
 

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class NodeMetricsTest {
     }
 
     @Test
+    @Tag("slow")
     void theTimeUntilTheCertificateExpiresIsShown(@TempDir Path directory) throws Exception {
         TestCertificates certificates = TestCertificates.get();
         Path chain = Files.writeString(directory.resolve("tls.crt"), certificates.chain("server"));

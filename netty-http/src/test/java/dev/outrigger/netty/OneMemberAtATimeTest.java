@@ -10,14 +10,13 @@ import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.ops.OptionalRoute;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** While one member takes no traffic, no other one may go down, and everybody who asks gets that answer. */
+@Tag("slow")
 final class OneMemberAtATimeTest {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final SimulatedCluster cluster = new SimulatedCluster();
 
@@ -74,7 +73,7 @@ final class OneMemberAtATimeTest {
     }
 
     private static void awaitAnswer(OpsSidecar sidecar, String name, boolean safe) {
-        await(name).atMost(PATIENCE).untilAsserted(() -> {
+        await(name).untilAsserted(() -> {
             assertThat(SidecarClient.statusCode(sidecar, "/cluster/restart-safety"))
                     .isEqualTo(safe ? 200 : 503);
             assertThat(SidecarClient.get(sidecar, "/metrics").body())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.health.CheckOptions;
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -42,9 +43,9 @@ final class PreviousRunTest {
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();
         try {
-            await().atMost(Duration.ofSeconds(30)).until(this::hangIsRecorded);
+            await().until(this::hangIsRecorded);
         } finally {
-            node.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+            node.destroyForcibly().waitFor(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
         }
         assertThat(status())
                 .contains("\"previous_run\":{\"ended\":\"killed\",\"at\":\"20")

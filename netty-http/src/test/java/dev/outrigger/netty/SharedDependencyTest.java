@@ -16,9 +16,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes with disks of their own that need the same database. */
+@Tag("integration")
 final class SharedDependencyTest {
 
     private static final CheckOptions FREQUENT = readiness().interval(Duration.ofMillis(50));

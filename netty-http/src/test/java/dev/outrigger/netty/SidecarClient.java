@@ -3,6 +3,7 @@ package dev.outrigger.netty;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.http.Response;
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -14,7 +15,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpResponse.ResponseInfo;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -46,7 +46,7 @@ final class SidecarClient {
             OpsSidecar sidecar, String method, String path, BodyPublisher body, String... headers) {
         URI uri = URI.create("http://127.0.0.1:" + sidecar.address().getPort() + path);
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(10)).method(method, body);
+                HttpRequest.newBuilder(uri).timeout(Timeouts.WAIT).method(method, body);
         if (headers.length > 0) {
             request.headers(headers);
         }

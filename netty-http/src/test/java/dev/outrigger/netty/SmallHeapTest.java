@@ -5,13 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.netty.internal.http1.RequestSamples;
 import dev.outrigger.netty.internal.server.RawClient;
+import dev.outrigger.testing.Running;
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,9 +38,6 @@ final class SmallHeapTest {
     private static final String LAST_PING = "GET /ping HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
     private static final int RECEIVE_BUFFER_BYTES = 4 * 1024;
 
-    /** Far longer than needed, even if the machine runs other tests. */
-    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
-
     @TempDir
     private Path directory;
 
@@ -49,7 +48,7 @@ final class SmallHeapTest {
     @AfterEach
     void stop() throws InterruptedException {
         clients.forEach(RawClient::close);
-        node.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+        node.destroyForcibly().waitFor(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     @ParameterizedTest
@@ -130,7 +129,7 @@ final class SmallHeapTest {
         command('h');
         awaitEvent("free again");
         ended.set(true);
-        assertThat(readers).allSatisfy(reader -> assertThat(reader).succeedsWithin(MAX_WAIT));
+        assertThat(readers).allSatisfy(reader -> assertThat(reader).succeedsWithin(Timeouts.WAIT));
         awaitReadiness("\"ok\":true");
         command('u');
         awaitReadiness("\"check:engine\"");
@@ -154,14 +153,22 @@ final class SmallHeapTest {
     /** Waits for a periodic task of the event loop. */
     private void awaitNextSecond() {
         String date = date();
-        await("the next second").atMost(MAX_WAIT).until(() -> !date().equals(date));
+        await("the next second").until(() -> !date().equals(date));
     }
 
-    private void awaitReadiness(String part) {
-        await("readiness with " + part)
-                .atMost(MAX_WAIT)
-                .ignoreExceptions()
-                .until(() -> get("/ready").contains(part));
+    private void awaitReadiness(String part) throws IOException {
+        try {
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(get("/ready")).contains(part));
+        } catch (ConditionTimeoutException e) {
+            Running.toEnd(List.of("kill", "-QUIT", String.valueOf(node.pid())), "");
+            await("a thread dump").until(() -> log().contains("JNI global refs"));
+            throw new AssertionError("the node said:\n" + log(), e);
+        }
+    }
+
+    private String log() throws IOException {
+        return Files.readString(directory.resolve("log"));
     }
 
     private String date() {
@@ -192,7 +199,7 @@ final class SmallHeapTest {
             assertProbeIsAnswered();
         }
         ended.set(true);
-        assertThat(scrapers).allSatisfy(scraper -> assertThat(scraper).succeedsWithin(MAX_WAIT));
+        assertThat(scrapers).allSatisfy(scraper -> assertThat(scraper).succeedsWithin(Timeouts.WAIT));
     }
 
     /** Asks for metrics on a number of connections, and replaces one after the other. */
@@ -247,7 +254,6 @@ final class SmallHeapTest {
     /** Waits for an event, and returns its line. */
     private String awaitEvent(String start) {
         return await(start)
-                .atMost(MAX_WAIT)
                 .until(
                         () -> Files.exists(events())
                                 ? Files.readString(events())

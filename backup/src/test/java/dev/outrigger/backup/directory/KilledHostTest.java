@@ -53,7 +53,6 @@ class KilledHostTest {
                 .start();
         try {
             await("a restore")
-                    .atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofMillis(10))
                     .until(() -> hasRestored(host, restores) || !process.isAlive());
             assertThatIOException()

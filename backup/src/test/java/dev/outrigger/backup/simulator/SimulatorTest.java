@@ -2,7 +2,7 @@ package dev.outrigger.backup.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.StressRun;
+import dev.outrigger.testing.StressRun;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -43,8 +43,9 @@ class SimulatorTest {
 
     @Test
     @Tag("stress")
+    @Tag("slow")
     void noHistoryLosesAGoodBackup() throws Exception {
-        StressRun run = StressRun.start(HISTORIES);
+        StressRun run = StressRun.start(StressRun.Kind.SIMULATOR, HISTORIES);
         Fault.Counts faults = new Fault.Counts();
         long start = System.nanoTime();
         int histories = 0;

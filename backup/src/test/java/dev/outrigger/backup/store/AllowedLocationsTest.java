@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class AllowedLocationsTest {
     }
 
     @Test
+    @Tag("slow")
     void aDirectoryThatIsCreatedMeanwhileIsNotMistakenForALinkWithoutATarget() throws Exception {
         Path coming = root.resolve("coming");
         AtomicBoolean done = new AtomicBoolean();

@@ -35,8 +35,8 @@ class AttemptsAfterOutageTest {
         });
         server.start();
         URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        try (S3Connection connection = S3ProxyServer.connect(
-                S3ProxyServer.settings(endpoint).attempts(ATTEMPTS).build())) {
+        try (S3Connection connection = S3ProxyClients.connect(
+                S3ProxyClients.settings(endpoint).attempts(ATTEMPTS).build())) {
             ObjectStore store = new S3Store(connection, new S3Location("backups", ""));
             for (Future<?> request : IntStream.range(0, REQUESTS)
                     .mapToObj(i -> threads.submit(() -> assertThatThrownBy(() -> store.stat(new ObjectName("a")))

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @Tag("slow")
     void anObjectStaysIfAnotherProcessRemovesItsTemporaryNameFirst() throws Exception {
         for (int i = 0; i < 1_000; i++) {
             ObjectName name = new ObjectName("object-" + i);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.outrigger.backup.StressRun;
 import dev.outrigger.backup.TmpfsMount;
+import dev.outrigger.testing.StressRun;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.StressRun;
+import dev.outrigger.testing.StressRun;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Several large uploads at once by a process with a heap of 64 MiB. The parts of one of them do not fit into memory. Each upload has 256 MiB;
  * {@code -Dupload.mebibytes=100000} makes it larger.
  */
+@Tag("slow")
 class LargeUploadTest {
 
     private static final int UPLOADS = 3;
@@ -71,7 +73,7 @@ class LargeUploadTest {
             ExecutorService threads = Executors.newFixedThreadPool(UPLOADS);
             long begin = System.nanoTime();
             try (S3Connection connection = S3Connection.open(
-                    S3ProxyServer.settings(URI.create(arguments[0])).build(), buffers)) {
+                    S3ProxyClients.settings(URI.create(arguments[0])).build(), buffers)) {
                 ObjectStore store = new S3Store(connection, new S3Location("Old_Rules", ""));
                 List<Future<StoredObject>> uploads = new ArrayList<>();
                 for (int i = 0; i < UPLOADS; i++) {

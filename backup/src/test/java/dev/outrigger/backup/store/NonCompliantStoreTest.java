@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.store.FaultyProxy.Fault;
 import dev.outrigger.backup.store.FaultyProxy.RequestType;
+import dev.outrigger.testing.S3Proxy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -13,29 +14,31 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Servers that report success for what they do not do. Some servers in use behave like this. */
+@Tag("integration")
 class NonCompliantStoreTest {
 
     private static final ObjectName NAME = new ObjectName("shard-0-users-b1.tar.zst");
     private static final byte[] HELLO = "hello".getBytes(UTF_8);
     private static final byte[] LARGE = ObjectStoreContract.content(9 * 1024 * 1024);
 
-    private S3ProxyServer server;
+    private S3Proxy server;
     private FaultyProxy proxy;
     private S3Connection connection;
     private ObjectStore store;
 
     @BeforeEach
     void start() throws Exception {
-        server = S3ProxyServer.startWithoutAuthentication();
+        server = S3Proxy.startWithoutAuthentication();
         proxy = FaultyProxy.inFrontOf(server.port());
         connection =
-                S3ProxyServer.connect(S3ProxyServer.settings(proxy.endpoint()).build());
-        store = new S3Store(connection, new S3Location(S3ProxyServer.BUCKET, "p"));
+                S3ProxyClients.connect(S3ProxyClients.settings(proxy.endpoint()).build());
+        store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, "p"));
     }
 
     @AfterEach

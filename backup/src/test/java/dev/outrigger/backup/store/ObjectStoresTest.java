@@ -42,7 +42,6 @@ class ObjectStoresTest {
     void withoutARegionTheReasonSaysWhatIsMissing() {
         assumeTrue(System.getenv("AWS_REGION") == null, "this machine has a region");
         S3Location allowed = new S3Location("backups", "a");
-        System.setProperty("aws.disableEc2Metadata", "true"); // The SDK would ask for the region there.
         System.setProperty("aws.configFile", root.resolve("none").toString());
         try (ObjectStores stores = stores(allowed)) {
             assertThatThrownBy(() -> stores.open(allowed))
@@ -50,7 +49,6 @@ class ObjectStoresTest {
                     .extracting(e -> ((StoreException) e).reason())
                     .isEqualTo("no region (expected: one in the settings, or where the AWS SDK looks for it)");
         } finally {
-            System.clearProperty("aws.disableEc2Metadata");
             System.clearProperty("aws.configFile");
         }
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store;
 
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,7 @@ public final class ParallelHook implements MemoryStore.Hook {
                 && place.stat(new ObjectName(name)).isPresent() == written) {
             both.countDown();
             try {
-                alone |= !both.await(5, TimeUnit.SECONDS);
+                alone |= !both.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 throw new IOException(e);
             }

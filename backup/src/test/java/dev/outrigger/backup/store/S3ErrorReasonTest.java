@@ -21,8 +21,8 @@ class S3ErrorReasonTest {
         });
         server.start();
         URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        try (S3Connection connection = S3ProxyServer.connect(
-                S3ProxyServer.settings(endpoint).attempts(1).build())) {
+        try (S3Connection connection = S3ProxyClients.connect(
+                S3ProxyClients.settings(endpoint).attempts(1).build())) {
             ObjectStore store = new S3Store(connection, new S3Location("backups", "p"));
             assertThatThrownBy(() -> store.putIfAbsent(new ObjectName("a"), new byte[1]))
                     .hasMessage("location: s3://backups/p: 503 (expected: success)");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.store.FaultyProxy.Fault;
 import dev.outrigger.backup.store.FaultyProxy.RequestType;
+import dev.outrigger.testing.S3Proxy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -32,17 +33,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever fault occurs, a write either succeeds with a complete object, or fails and leaves nothing. */
-@Tag("slow") // .ci/run quick leaves it out: it waits for timeouts
+@Tag("slow")
 class S3FaultTest {
 
     private static final ObjectName NAME = new ObjectName("shard-0-users-b1.tar.zst");
     private static final byte[] SMALL = "one manifest".getBytes(UTF_8);
     private static final byte[] LARGE = ObjectStoreContract.content(9 * 1024 * 1024);
     private static final AtomicInteger LOCATION_COUNT = new AtomicInteger();
-    private static final AtomicReference<S3ProxyServer> SERVER = new AtomicReference<>();
+    private static final AtomicReference<S3Proxy> SERVER = new AtomicReference<>();
 
-    private final S3Location location =
-            new S3Location(S3ProxyServer.BUCKET, "faults/" + LOCATION_COUNT.incrementAndGet());
+    private final S3Location location = new S3Location(S3Proxy.BUCKET, "faults/" + LOCATION_COUNT.incrementAndGet());
 
     private FaultyProxy proxy;
     private S3Connection straight;
@@ -52,7 +52,7 @@ class S3FaultTest {
 
     @BeforeAll
     static void startServer() throws Exception {
-        SERVER.set(S3ProxyServer.start());
+        SERVER.set(S3Proxy.start());
     }
 
     @AfterAll
@@ -63,15 +63,15 @@ class S3FaultTest {
     @BeforeEach
     void start() throws Exception {
         proxy = FaultyProxy.inFrontOf(SERVER.get().port());
-        straight = S3ProxyServer.connect(
-                S3ProxyServer.settings(SERVER.get().endpoint()).build());
+        straight = S3ProxyClients.connect(
+                S3ProxyClients.settings(SERVER.get().endpoint()).build());
         direct = new S3Store(straight, location);
         attempts(5);
     }
 
     /** Opens the store behind the proxy. The number of attempts leaves room for timeouts on a slow machine. */
     private void attempts(int attempts) {
-        faulty = S3ProxyServer.connect(S3ProxyServer.settings(proxy.endpoint())
+        faulty = S3ProxyClients.connect(S3ProxyClients.settings(proxy.endpoint())
                 .requestTimeout(Duration.ofSeconds(1))
                 .attempts(attempts)
                 .build());
@@ -271,7 +271,7 @@ class S3FaultTest {
                 .isInstanceOf(ConditionalPutUnsupportedException.class)
                 .hasMessage("location: " + location + " (expected: a store that honours If-None-Match)");
         assertThat(store.probe("node-1")).isEqualTo(new StoreCapabilities(false, true));
-        try (S3Connection accepted = S3ProxyServer.connect(S3ProxyServer.settings(proxy.endpoint())
+        try (S3Connection accepted = S3ProxyClients.connect(S3ProxyClients.settings(proxy.endpoint())
                 .allowUnconditionalStore()
                 .build())) {
             ObjectStore anyway = new S3Store(accepted, location);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.S3Credentials;
 import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.testing.S3Proxy;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,23 +21,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class S3StoreTest extends ObjectStoreContract {
 
     private static final ObjectName NAME = new ObjectName("b1-cluster-metadata.json");
     private static final byte[] HELLO = "hello".getBytes(UTF_8);
     private static final AtomicInteger LOCATION_COUNT = new AtomicInteger();
-    private static final AtomicReference<S3ProxyServer> SERVER = new AtomicReference<>();
+    private static final AtomicReference<S3Proxy> SERVER = new AtomicReference<>();
     private static final AtomicReference<S3Connection> CONNECTION = new AtomicReference<>();
 
     private final String prefix = "node/" + LOCATION_COUNT.incrementAndGet();
 
     @BeforeAll
     static void start() throws Exception {
-        SERVER.set(S3ProxyServer.start());
-        CONNECTION.set(S3ProxyServer.connect(
-                S3ProxyServer.settings(SERVER.get().endpoint()).build()));
+        SERVER.set(S3Proxy.start());
+        CONNECTION.set(S3ProxyClients.connect(
+                S3ProxyClients.settings(SERVER.get().endpoint()).build()));
     }
 
     @AfterAll
@@ -63,7 +66,7 @@ class S3StoreTest extends ObjectStoreContract {
     }
 
     private static ObjectStore at(String prefix) {
-        return new S3Store(CONNECTION.get(), new S3Location(S3ProxyServer.BUCKET, prefix));
+        return new S3Store(CONNECTION.get(), new S3Location(S3Proxy.BUCKET, prefix));
     }
 
     @Test
@@ -105,17 +108,17 @@ class S3StoreTest extends ObjectStoreContract {
     @Test
     void credentialsAreRequestedForEachCall() throws Exception {
         AtomicReference<S3Credentials> current = new AtomicReference<>(S3Credentials.of("outrigger", "wrong"));
-        try (S3Connection connection = S3ProxyServer.connect(S3Settings.builder()
+        try (S3Connection connection = S3ProxyClients.connect(S3Settings.builder()
                 .endpoint(SERVER.get().endpoint())
                 .credentials(current::get)
                 .build())) {
-            ObjectStore store = new S3Store(connection, new S3Location(S3ProxyServer.BUCKET, prefix));
+            ObjectStore store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, prefix));
             assertThatThrownBy(() -> store.putIfAbsent(NAME, HELLO))
                     .isInstanceOf(IOException.class)
                     .hasMessage("location: s3://backups/" + prefix + ": 403 SignatureDoesNotMatch"
                             + " (expected: credentials that may read, write, list and delete here)");
             assertThatThrownBy(() -> store.stat(NAME)).hasMessageContaining(": 403 (expected: credentials");
-            current.set(S3ProxyServer.CREDENTIALS);
+            current.set(S3ProxyClients.CREDENTIALS);
             store.putIfAbsent(NAME, HELLO);
         }
     }
@@ -123,13 +126,13 @@ class S3StoreTest extends ObjectStoreContract {
     /** The exception of the host counted as one of the table. */
     @Test
     void credentialsThatTheHostCannotReadAreAFailureOfTheStore() throws Exception {
-        try (S3Connection connection = S3ProxyServer.connect(S3Settings.builder()
+        try (S3Connection connection = S3ProxyClients.connect(S3Settings.builder()
                 .endpoint(SERVER.get().endpoint())
                 .credentials(() -> {
                     throw new IllegalStateException("/secret/place");
                 })
                 .build())) {
-            ObjectStore store = new S3Store(connection, new S3Location(S3ProxyServer.BUCKET, prefix));
+            ObjectStore store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, prefix));
             assertThatThrownBy(() -> store.stat(NAME))
                     .isInstanceOf(StoreException.class)
                     .hasMessageEndingWith(
@@ -148,12 +151,12 @@ class S3StoreTest extends ObjectStoreContract {
 
     @Test
     void anUnreachableStoreIsReportedAsNotAnswering() {
-        S3Settings nowhere = S3ProxyServer.settings(URI.create("http://127.0.0.1:1"))
+        S3Settings nowhere = S3ProxyClients.settings(URI.create("http://127.0.0.1:1"))
                 .attempts(1)
                 .connectTimeout(Duration.ofSeconds(2))
                 .build();
-        try (S3Connection connection = S3ProxyServer.connect(nowhere)) {
-            ObjectStore store = new S3Store(connection, new S3Location(S3ProxyServer.BUCKET, prefix));
+        try (S3Connection connection = S3ProxyClients.connect(nowhere)) {
+            ObjectStore store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, prefix));
             assertThatThrownBy(() -> store.stat(NAME))
                     .isInstanceOf(IOException.class)
                     .hasMessage(
@@ -167,11 +170,11 @@ class S3StoreTest extends ObjectStoreContract {
     void asManyShardsAsAHostCanConfigureAreReadAtOnce() throws Exception {
         store().putIfAbsent(NAME, HELLO);
         try (S3Connection connection =
-                S3ProxyServer.connect(S3ProxyServer.settings(SERVER.get().endpoint())
+                S3ProxyClients.connect(S3ProxyClients.settings(SERVER.get().endpoint())
                         .requestTimeout(Duration.ofSeconds(10))
                         .attempts(1)
                         .build())) {
-            ObjectStore store = new S3Store(connection, new S3Location(S3ProxyServer.BUCKET, prefix));
+            ObjectStore store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, prefix));
             List<InputStream> shards = new ArrayList<>();
             for (int shard = 0; shard < 64; shard++) {
                 shards.add(store.read(NAME).orElseThrow());
@@ -187,11 +190,11 @@ class S3StoreTest extends ObjectStoreContract {
     void storesShareAClientWithOneThreadThatEndsWithTheClient() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         try (ObjectStores stores = new ObjectStores(
-                AllowedLocations.of(List.of(new S3Location(S3ProxyServer.BUCKET, ""))),
-                S3ProxyServer.settings(SERVER.get().endpoint()).build(),
+                AllowedLocations.of(List.of(new S3Location(S3Proxy.BUCKET, ""))),
+                S3ProxyClients.settings(SERVER.get().endpoint()).build(),
                 Path.of("parts"))) {
             for (String place : List.of("x", "y")) {
-                try (ObjectStore one = stores.open(new S3Location(S3ProxyServer.BUCKET, prefix + place))) {
+                try (ObjectStore one = stores.open(new S3Location(S3Proxy.BUCKET, prefix + place))) {
                     one.putIfAbsent(NAME, HELLO);
                 }
             }

@@ -47,7 +47,7 @@ class UploadsByWholeNameTest {
         server.start();
         URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (S3Connection connection =
-                S3ProxyServer.connect(S3ProxyServer.settings(endpoint).build())) {
+                S3ProxyClients.connect(S3ProxyClients.settings(endpoint).build())) {
             ObjectStore store = new S3Store(connection, new S3Location("backups", "p"));
             store.removeUnfinished(List.of(new ObjectName("shard-0"), new ObjectName("shard-1")));
         } finally {

@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Tests the monitor with its own threads and the system clock. */
 class HealthMonitorThreadsTest {
 
-    private static final Duration SOON = Duration.ofSeconds(10);
-
     private final CountDownLatch release = new CountDownLatch(1);
 
     @Test
@@ -27,8 +25,8 @@ class HealthMonitorThreadsTest {
                 .build()) {
             monitor.start();
 
-            await().atMost(SOON).until(() -> status(monitor, "stuck") == CheckStatus.HUNG);
-            await().atMost(SOON).until(() -> status(monitor, "engine") == CheckStatus.HEALTHY);
+            await().until(() -> status(monitor, "stuck") == CheckStatus.HUNG);
+            await().until(() -> status(monitor, "engine") == CheckStatus.HEALTHY);
             assertThat(monitor.report().check("stuck").orElseThrow().stack())
                     .anyMatch(frame -> frame.contains("HealthMonitorThreadsTest.hang"));
             release.countDown();
@@ -52,8 +50,8 @@ class HealthMonitorThreadsTest {
                 .build()) {
             monitor.start();
 
-            await().atMost(SOON).untilTrue(interrupted);
-            await().atMost(SOON).until(() -> status(monitor, "stuck") == CheckStatus.UNHEALTHY);
+            await().untilTrue(interrupted);
+            await().until(() -> status(monitor, "stuck") == CheckStatus.UNHEALTHY);
         }
     }
 
@@ -65,7 +63,7 @@ class HealthMonitorThreadsTest {
         assertThat(ownThreads()).isEmpty();
 
         monitor.start();
-        await().atMost(SOON).until(() -> monitor.report().isReady());
+        await().until(() -> monitor.report().isReady());
         assertThat(ownThreads()).allMatch(Thread::isDaemon);
         monitor.close();
 
@@ -87,25 +85,25 @@ class HealthMonitorThreadsTest {
                 .check("stuck", CheckOptions.readiness().timeout(Duration.ofMillis(50)), this::hang)
                 .build();
         monitor.start();
-        await().atMost(SOON).until(() -> status(monitor, "stuck") == CheckStatus.HUNG);
+        await().until(() -> status(monitor, "stuck") == CheckStatus.HUNG);
 
         monitor.close();
         assertThat(monitor.report().lifecycle()).isEqualTo(Lifecycle.CLOSED);
 
         release.countDown();
-        await().atMost(SOON).until(() -> ownThreads().isEmpty());
+        await().until(() -> ownThreads().isEmpty());
     }
 
     @Test
     void anInterruptedMonitorContinues() {
         try (HealthMonitor monitor = HealthMonitor.builder().build()) {
             monitor.start();
-            await().atMost(SOON).until(() -> !ownThreads().isEmpty());
+            await().until(() -> !ownThreads().isEmpty());
             long before = monitor.report().heartbeat();
 
             ownThreads().forEach(Thread::interrupt);
 
-            await().atMost(SOON).until(() -> monitor.report().heartbeat() > before + 1);
+            await().until(() -> monitor.report().heartbeat() > before + 1);
         }
     }
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the list of reasons in {@code docs/troubleshooting.md} with the texts that the sidecar shows. */
+@Tag("documents")
 class TroubleshootingPageTest {
 
     private static final String START = "## Reasons\n";

@@ -12,6 +12,7 @@ import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
 import dev.outrigger.task.internal.TaskStoreException.Reason;
+import dev.outrigger.testing.Timeouts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -180,7 +181,7 @@ class FileTaskStoreTest {
         } finally {
             process.destroyForcibly();
         }
-        assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
 
         try (FileTaskStore store = FileTaskStore.open(directory());
                 TaskQueue queue = TaskQueue.builder(store)
@@ -193,7 +194,7 @@ class FileTaskStoreTest {
             queue.start();
             Task left = queue.list(new TaskQuery(Optional.empty(), Optional.empty(), 1))
                     .get(0);
-            Task done = queue.whenEnded(left.id()).get(30, TimeUnit.SECONDS);
+            Task done = queue.whenEnded(left.id()).get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
             assertThat(done.state()).isEqualTo(TaskState.COMPLETED);
             assertThat(done.attempts()).isEqualTo(2);
             assertThat(done.result().json().orElseThrow()).containsPattern("\"found\":\"([3-9]|[0-9]{2,})\"");

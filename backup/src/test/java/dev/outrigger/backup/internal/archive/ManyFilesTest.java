@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.StressRun;
 import dev.outrigger.backup.spi.ShardFile;
+import dev.outrigger.testing.StressRun;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shard with more files than one list can have. */
+@Tag("slow")
 class ManyFilesTest {
 
     private static final byte[] CONTENT = {1};

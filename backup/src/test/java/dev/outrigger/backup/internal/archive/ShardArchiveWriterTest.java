@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,7 @@ class ShardArchiveWriterTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 511, 5_000_000})
+    @Tag("slow")
     void noArchiveIsLongerThanAnnounced(int length) throws Exception {
         byte[] incompressible = new byte[length];
         new Random(length).nextBytes(incompressible);

@@ -3,15 +3,12 @@ package dev.outrigger.backup.internal.archive;
 import static dev.outrigger.backup.internal.archive.TestArchive.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.spi.ShardFile;
-import java.io.File;
+import dev.outrigger.testing.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,14 +36,8 @@ class TarCompatibilityTest {
 
     @BeforeEach
     void need() {
-        for (String program : List.of("tar", "zstd")) {
-            boolean there = Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-                    .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
-            if (!there && "true".equals(System.getenv("REQUIRE_TEST_CLIENTS"))) {
-                fail(program + " is not installed, and REQUIRE_TEST_CLIENTS is true");
-            }
-            assumeTrue(there, program + " is not installed");
-        }
+        Programs.path("tar");
+        Programs.path("zstd");
     }
 
     @Test

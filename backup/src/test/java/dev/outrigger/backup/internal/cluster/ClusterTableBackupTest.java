@@ -27,9 +27,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A backup of a table whose shards are led by several members, with deaths, delays and changes of the leader. */
+@Tag("integration")
 class ClusterTableBackupTest {
 
     private static int stepsOfCoordinator() throws Exception {

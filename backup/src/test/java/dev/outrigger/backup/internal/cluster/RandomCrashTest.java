@@ -5,13 +5,13 @@ import static dev.outrigger.backup.internal.cluster.ClusterBackupFixture.UPPER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.FaultInjector;
-import dev.outrigger.backup.StressRun;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.restore.RestoreFixture;
 import dev.outrigger.backup.internal.restore.RestoreMode;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.testing.StressRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * crash at each step.
  */
 @Tag("stress")
+@Tag("integration")
 class RandomCrashTest {
 
     private static final int DEFAULT_ROUNDS = 25;
@@ -37,7 +38,7 @@ class RandomCrashTest {
 
     @Test
     void aBackupIsCompleteHoweverOftenItsProcessesCrash() throws Exception {
-        StressRun run = StressRun.start(DEFAULT_ROUNDS);
+        StressRun run = StressRun.start(StressRun.Kind.SIMULATOR, DEFAULT_ROUNDS);
         for (int round = 0; run.continuesAfter(round); round++) {
             long seed = run.seed() + round;
             Random random = new Random(seed);
@@ -71,7 +72,7 @@ class RandomCrashTest {
 
     @Test
     void aRestoreIsCompleteHoweverOftenItsMembersCrash() throws Exception {
-        StressRun run = StressRun.start(DEFAULT_ROUNDS);
+        StressRun run = StressRun.start(StressRun.Kind.SIMULATOR, DEFAULT_ROUNDS);
         MemoryStore store = new MemoryStore();
         Map<TableName, Map<String, String>> backup =
                 RestoreFixture.backUp(store, directory.resolve("source"), ManifestSigner.NONE);

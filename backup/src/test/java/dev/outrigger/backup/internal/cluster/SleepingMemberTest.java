@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.transfer.JobStoppedException;
 import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,7 @@ class SleepingMemberTest {
 
         private boolean isReached() {
             try {
-                return asleep.await(60, TimeUnit.SECONDS);
+                return asleep.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
@@ -50,7 +51,7 @@ class SleepingMemberTest {
             if (++seen == at) {
                 asleep.countDown();
                 try {
-                    if (!awake.await(60, TimeUnit.SECONDS)) {
+                    if (!awake.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)) {
                         throw new IOException("nobody woke it");
                     }
                 } catch (InterruptedException e) {
@@ -94,7 +95,7 @@ class SleepingMemberTest {
 
         private String wake() {
             sleep.awake.countDown();
-            return end.orTimeout(30, TimeUnit.SECONDS).join();
+            return end.orTimeout(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS).join();
         }
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The process of a backup dies after each step in turn. */
-@Tag("slow")
+@Tag("integration")
 class BackupCrashTest {
 
     @TempDir

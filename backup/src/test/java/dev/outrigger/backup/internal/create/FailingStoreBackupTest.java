@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each step of a backup fails in turn, with and without its effect. */
+@Tag("integration")
 class FailingStoreBackupTest {
 
     private static final List<String> HOSTS = List.of("list tables", "snapshot", "list files", "close snapshot");

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -281,6 +282,7 @@ class FaultyBackupSourceTest {
     }
 
     @Test
+    @Tag("slow")
     void malformedJsonFailsTheTable() throws Exception {
         for (String none : List.of("", "{", "nul", "{}{}", "1,2", "\"\ud800\"", "null,\"x\":1", "null,\"schema\":2")) {
             assertOnlyTheBadOneFails(described(none, "null", "null"), UNREADABLE);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.ShardSnapshot;
+import dev.outrigger.testing.Timeouts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -20,7 +21,7 @@ class ListedShardTest {
     void noThreadIsLeft() {
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> thread.getName().startsWith("outrigger-list"))
-                .allSatisfy(thread -> thread.join(10_000))
+                .allSatisfy(thread -> thread.join(Timeouts.WAIT_MILLIS))
                 .noneMatch(Thread::isAlive);
     }
 
@@ -67,7 +68,7 @@ class ListedShardTest {
 
         @Override
         public List<ShardFile> files() throws Exception {
-            together.await(30, TimeUnit.SECONDS);
+            together.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
             return List.of(new ShardFile("a", id, () -> new ByteArrayInputStream(new byte[id])));
         }
     }

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,7 +87,8 @@ class BackupExpirationTest {
                 if (operation == MemoryStore.Operation.READ && name.endsWith("-cluster-metadata.json")) {
                     both.countDown();
                     try {
-                        assertThat(both.await(30, TimeUnit.SECONDS)).isTrue();
+                        assertThat(both.await(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS))
+                                .isTrue();
                     } catch (InterruptedException e) {
                         throw new IOException(e);
                     }

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A live writer on another node whose backup an operator aborts. Either the commit or the tombstone comes first and wins. */
+@Tag("integration")
 class GcCommitRaceTest {
 
     private static final BackupId ID = new BackupId("b1");

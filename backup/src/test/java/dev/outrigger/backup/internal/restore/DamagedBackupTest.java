@@ -34,10 +34,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damages a backup in many ways, accidentally or on purpose, and restores it. */
+@Tag("integration")
 class DamagedBackupTest {
 
     private static final ObjectName MANIFEST = new ObjectName("b1-cluster-metadata.json");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A restore whose process dies or fails at every single step of store, plan and host. */
-@Tag("slow")
+@Tag("integration")
 class RestoreCrashTest {
 
     @TempDir

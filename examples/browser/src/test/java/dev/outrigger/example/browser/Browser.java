@@ -1,10 +1,8 @@
 package dev.outrigger.example.browser;
 
-import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.deque.html.axecore.results.Rule;
 import com.deque.html.axecore.selenium.AxeBuilder;
+import dev.outrigger.testing.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,12 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
@@ -34,7 +30,6 @@ import org.openqa.selenium.logging.LoggingPreferences;
 public final class Browser implements AutoCloseable {
 
     private static final Path SCREENSHOTS = Path.of("target/screenshots");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern REQUEST = Pattern.compile(
             "\"method\":\"Network\\.requestWillBeSent\".*?\"request\":\\{.*?\"url\":\"([a-z]+:[^\"]*)\"");
 
@@ -88,15 +83,7 @@ public final class Browser implements AutoCloseable {
     }
 
     private static File program(String name) {
-        Optional<File> found = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .map(place -> new File(place, name))
-                .filter(File::canExecute)
-                .findFirst();
-        if (found.isEmpty() && "true".equals(System.getenv("REQUIRE_TEST_CLIENTS"))) {
-            fail(name + " is not installed, and REQUIRE_TEST_CLIENTS is true");
-        }
-        assumeTrue(found.isPresent(), name + " is not installed");
-        return found.orElseThrow();
+        return new File(Programs.path(name));
     }
 
     /** Uses another screen from now on. */
@@ -117,7 +104,6 @@ public final class Browser implements AutoCloseable {
     /** Waits until something is true. */
     public void await(Callable<Boolean> condition) {
         Awaitility.await()
-                .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptions() // the page replaces its elements while they are read
                 .until(condition);

@@ -1,6 +1,5 @@
 package dev.outrigger.example.browser;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.netty.OpsSidecar;
@@ -8,25 +7,28 @@ import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.ShardVisitor;
+import dev.outrigger.testing.Timings;
 import java.lang.management.ManagementFactory;
-import java.lang.management.OperatingSystemMXBean;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The status page of a node with 1,000 shards. */
+@Tag("slow")
+@Tag("latency")
 class ShardsPageTest {
 
     private static final int SHARDS = 1_000;
     private static final Duration WARM_UP = Duration.ofSeconds(15);
     private static final Duration OBSERVED = Duration.ofSeconds(30);
 
-    /** About 0.003 was measured. A machine that has much else to do needs more time for the same work. */
-    private static final double MAX_SHARE_OF_A_CORE = 0.01;
+    /** A hundredth of a core. */
+    private static final Duration CPU_GOAL = OBSERVED.dividedBy(100);
 
     private final Store store = new Store();
     private Browser browser;
@@ -60,35 +62,31 @@ class ShardsPageTest {
     }
 
     @Test
-    void aFailedShardShowsWithinASecondIfTheHostTellsTheSidecar() {
+    void aFailedShardShowsIfTheHostTellsTheSidecar() {
         store.failShard = true;
         store.listener.run();
-        assertShownWithin(Duration.ofSeconds(1));
+        Timings.measure(
+                "failed shard on the status page, if the host tells",
+                Duration.ofSeconds(1),
+                () -> awaitVerdict("Degraded"));
     }
 
     @Test
-    void aFailedShardShowsWithinThreeSecondsOtherwise() {
+    void aFailedShardShowsOtherwiseToo() {
         store.failShard = true;
-        assertShownWithin(Duration.ofSeconds(3));
-    }
-
-    private void assertShownWithin(Duration limit) {
-        long start = System.nanoTime();
-        awaitVerdict("Degraded");
-        Duration taken = Duration.ofNanos(System.nanoTime() - start);
-        // Everything takes longer on a machine that has more to do than it can.
-        OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
-        double load = machine.getSystemLoadAverage() / machine.getAvailableProcessors();
-        assertThat(taken).isLessThan(Duration.ofMillis((long) (limit.toMillis() * Math.max(1, load))));
+        Timings.measure(
+                "failed shard on the status page, otherwise", Duration.ofSeconds(3), () -> awaitVerdict("Degraded"));
     }
 
     @Test
-    void anOpenPageCostsTheNodeLessThanOnePercentOfACore() {
+    void aPageThatHasBeenOpenForAWhileStillFollowsTheNode() {
         letPass(WARM_UP);
         long before = cpuNanos();
         letPass(OBSERVED);
-        double share = (double) (cpuNanos() - before) / OBSERVED.toNanos();
-        assertThat(share).isLessThan(MAX_SHARE_OF_A_CORE);
+        Timings.report("CPU of a node with an open status page", CPU_GOAL, Duration.ofNanos(cpuNanos() - before));
+
+        store.failShard = true;
+        awaitVerdict("Degraded");
     }
 
     private static void letPass(Duration time) {

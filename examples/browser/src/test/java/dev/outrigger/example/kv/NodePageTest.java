@@ -7,15 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.outrigger.example.browser.Browser;
 import dev.outrigger.example.browser.Screen;
 import dev.outrigger.example.kv.observe.WorkerPoolCheck;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,9 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The status page of a single node, what it shows of the faults in {@code docs/troubleshooting.md}, and a restore. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NodePageTest {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final Pattern DEBUGGER_PORT = Pattern.compile("dt_socket at address: (\\d+)");
 
     private Path data;
     private boolean mounted;
@@ -73,9 +68,7 @@ class NodePageTest {
     }
 
     private void awaitGreen() {
-        await("green")
-                .atMost(PATIENCE)
-                .until(() -> node.get("/api/v1/status").body().contains("\"All is well\""));
+        await("green").until(() -> node.get("/api/v1/status").body().contains("\"All is well\""));
     }
 
     @Test
@@ -110,9 +103,7 @@ class NodePageTest {
 
     @Test
     void aHungCheckIsNamedWithWhatToDo() throws IOException {
-        Matcher port = DEBUGGER_PORT.matcher(node.log());
-        assertThat(port.find()).isTrue();
-        try (Debugger debugger = Debugger.attach(Integer.parseInt(port.group(1)))) {
+        try (Debugger debugger = Debugger.attach(node)) {
             debugger.hangIn(WorkerPoolCheck.class, "check");
             assertFirstScreen("hung-check", "Not ready", "kv-node", "engine", "restart the node");
         }
@@ -181,7 +172,6 @@ class NodePageTest {
         for (Screen screen : List.of(Screen.PHONE, Screen.DESKTOP)) {
             browser.use(screen);
             await(fault + " at " + screen)
-                    .atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(browser.firstScreen()).contains(texts));
             browser.screenshot(fault + "-" + screen);
         }

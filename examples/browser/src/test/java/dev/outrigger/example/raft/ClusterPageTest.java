@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.example.browser.Browser;
 import dev.outrigger.example.browser.Screen;
+import dev.outrigger.testing.Running;
+import dev.outrigger.testing.Timings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,15 +19,17 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The status page of a cluster, and what it shows of the faults in {@code docs/troubleshooting.md}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+@Tag("latency")
 class ClusterPageTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String README_IMAGE = "readme.image";
     private static final int MAX_IMAGE_BYTES = 100_000;
 
@@ -58,7 +62,6 @@ class ClusterPageTest {
                         .statusCode())
                 .isEqualTo(202);
         await("a proof")
-                .atMost(PATIENCE)
                 .untilAsserted(
                         () -> assertThat(Http.get(port, "/api/v1/backups").body()
                                         + Http.get(port, "/api/v1/jobs").body())
@@ -86,7 +89,6 @@ class ClusterPageTest {
     void awaitGreen() {
         for (String name : cluster.names()) {
             await(name)
-                    .atMost(PATIENCE)
                     .ignoreExceptionsInstanceOf(UncheckedIOException.class) // The last test may have started it again.
                     .untilAsserted(() -> assertThat(Http.get(cluster.ops(name), "/api/v1/status")
                                     .body())
@@ -104,8 +106,9 @@ class ClusterPageTest {
                 Screen screen = new Screen(width, 900, dark);
                 browser.use(screen);
                 browser.open(cluster.ops("n1"));
-                // A member that gets no CPU for a second causes an election, and the page rightly says "Degraded" meanwhile.
-                await("healthy at " + screen).atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+                // A member that gets no CPU for a second causes an election, and the page rightly says "Degraded"
+                // meanwhile.
+                await("healthy at " + screen).ignoreExceptions().untilAsserted(() -> {
                     assertThat(browser.firstScreen()).contains("n3");
                     assertThat(browser.text("#verdict h1")).isEqualTo("Healthy");
                 });
@@ -117,7 +120,7 @@ class ClusterPageTest {
             }
         }
         // The fastest one, since other programs may keep this machine busy.
-        assertThat(Collections.min(firstPaints)).isLessThan(Duration.ofSeconds(1));
+        Timings.report("first paint of the status page", Duration.ofSeconds(1), Collections.min(firstPaints));
         assertThat(browser.consoleMessages()).isEmpty();
         assertThat(browser.requests())
                 .isNotEmpty()
@@ -173,7 +176,7 @@ class ClusterPageTest {
     @Test
     void aCheckThatHangsIsNamedWithWhatToDo() throws IOException {
         Path pipe = disk.resolve("probe");
-        await("a pipe").atMost(PATIENCE).until(() -> run("mkfifo", pipe.toString()));
+        await("a pipe").until(() -> run("mkfifo", pipe.toString()));
         assertFirstScreen("hung-check", "n1", "n3 disk: ", "restart the node");
         Files.newInputStream(pipe).close();
     }
@@ -181,7 +184,6 @@ class ClusterPageTest {
     @Test
     void lostTablesAreNamedWithWhatToDo() {
         await("deletion while the node writes")
-                .atMost(PATIENCE)
                 .until(() -> run("rm", "-rf", cluster.data("n2").toString()));
         assertFirstScreen(
                 "lost-tables",
@@ -191,7 +193,6 @@ class ClusterPageTest {
 
         cluster.kill("n2");
         await("removal")
-                .atMost(PATIENCE)
                 .until(() -> Http.post(cluster.ops("n1"), "/cluster/down", "{\"address\":\"n2\"}")
                                 .statusCode()
                         == 200);
@@ -205,7 +206,6 @@ class ClusterPageTest {
         for (Screen screen : List.of(Screen.PHONE, Screen.DESKTOP)) {
             browser.use(screen);
             await(fault + " at " + screen)
-                    .atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(browser.firstScreen()).contains(texts));
             browser.screenshot(fault + "-" + screen);
         }

@@ -22,15 +22,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The dependency rules of all modules. */
+@Tag("documents")
 class ArchitectureTest {
 
     private static final String ROOT = "dev.outrigger.";
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("/dev/outrigger/testing/"))
             .importPackages("dev.outrigger");
 
     private static final String OPS = "dev.outrigger.ops..";
@@ -55,12 +58,14 @@ class ArchitectureTest {
             backup.internal.restore: backup backup.internal.cluster backup.internal.jobs backup.internal.maintenance
             backup.internal.transfer: backup backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.restore
-            backup.spi: backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
+            backup.location: backup
+            backup.peer: backup
+            backup.spi: backup backup.location backup.peer backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.manifest backup.internal.restore backup.internal.transfer \
                 backup.store
             backup.store: backup backup.internal.cluster backup.internal.create backup.internal.jobs backup.internal.maintenance \
                 backup.internal.manifest backup.internal.restore backup.internal.transfer backup.spi
-            cluster: backup backup.internal.cluster backup.internal.restore backup.spi cluster.internal netty ops ops.cluster ops.health
+            cluster: backup backup.peer backup.internal.cluster backup.internal.restore backup.spi cluster.internal netty ops ops.cluster ops.health
             cluster.internal: cluster netty ops.cluster ops.health
             concurrent: accesslog backup.internal.cluster backup.internal.jobs file.internal health.internal ops.health secrets task.internal
             file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
@@ -70,11 +75,11 @@ class ArchitectureTest {
             health.internal: cluster.internal health netty ops.admin ops.cluster ops.health
             http: backup backup.internal.cluster backup.internal.jobs http.auth http.internal netty netty.internal.dispatch \
                 netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.jobs ops.scrape
-            http.auth: netty
+            http.auth: http netty
             http.internal: http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health ops.scrape
             json: backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.manifest backup.internal.restore cluster.internal http openapi \
-                ops.admin ops.cluster ops.health ops.jobs ops.scrape secrets task task.internal
+                ops.admin ops.cluster ops.health ops.jobs ops.scrape schema secrets task task.internal
             library: backup netty
             log: accesslog backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.restore backup.internal.transfer backup.store cluster.internal concurrent file.internal health.internal metrics.internal netty netty.internal.dispatch \
@@ -94,7 +99,8 @@ class ArchitectureTest {
             ops.health: netty
             ops.jobs: backup backup.internal.cluster
             ops.scrape: netty
-            secrets: backup.internal.cluster cluster cluster.internal netty ops.admin
+            schema: http
+            secrets: backup.peer backup.internal.cluster cluster cluster.internal netty ops.admin
             settings: backup netty
             shard: cluster.internal health.internal netty ops.cluster ops.health
             shard.internal: backup.internal.manifest backup.spi cluster cluster.internal ops.cluster ops.health

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.example.kv.Curl.Answer;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,12 +15,14 @@ import java.util.SortedSet;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backup and restore of one node with curl, redis-cli, tar and zstd. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 final class BackupClientsTest {
 
     private static final Generation FIRST = new Generation(1, false);
@@ -178,7 +182,7 @@ final class BackupClientsTest {
                 "s3:///p",
                 "s3://b",
                 "ftp://h/p",
-                "http://169.254.169.254/",
+                "http://127.0.0.1:1/",
                 "")) {
             assertRefused(location, 400);
         }

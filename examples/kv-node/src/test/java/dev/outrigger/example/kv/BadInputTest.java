@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -13,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each invalid request gets the documented answer and changes nothing. */
+@Tag("integration")
 final class BadInputTest {
 
     private static final String WRITER = "Authorization: Bearer write-me\r\n";
@@ -66,7 +69,7 @@ final class BadInputTest {
 
     private String send(String method, String target, String headers, String body) {
         try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(Timeouts.WAIT_MILLIS);
             String length = "Content-Length: " + body.getBytes(UTF_8).length + "\r\n";
             String head = method + " " + target + " HTTP/1.1\r\nHost: localhost\r\nX-Request-Id: r1\r\n" + headers
                     + (body.isEmpty() ? "" : length) + "Connection: close\r\n\r\n";

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,6 +16,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code hosts.md} are parts of the programs in {@code examples/hosts}, which have class paths of their own. {@code examples/log-store} has a
  * test for its snippet.
  */
+@Tag("documents")
 class DocumentSnippetsTest {
 
     private static final Path ROOT = Path.of("../..");

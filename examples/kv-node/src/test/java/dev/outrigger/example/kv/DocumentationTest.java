@@ -22,9 +22,11 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the lists of types and packages in {@code docs} with the code, and follows the links between the pages. */
+@Tag("documents")
 class DocumentationTest {
 
     private static final Path ROOT = Path.of("../..");
@@ -56,7 +58,8 @@ class DocumentationTest {
         Set<String> packages = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("dev.outrigger").stream()
                         .map(JavaClass::getPackageName)
-                        .filter(name -> !name.startsWith("dev.outrigger.example"))
+                        .filter(name ->
+                                !name.startsWith("dev.outrigger.example") && !name.equals("dev.outrigger.testing"))
                         .collect(toCollection(TreeSet::new));
         assertThat(listed).as("the table of packages in docs/architecture.md").isEqualTo(packages);
     }

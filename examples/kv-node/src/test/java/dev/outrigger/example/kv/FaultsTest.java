@@ -5,14 +5,13 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.example.kv.observe.WorkerPoolCheck;
+import dev.outrigger.testing.FaultTable;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,11 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Causes the faults of {@code docs/troubleshooting.md} on a running node, and repairs them as the page says. */
-@Tag("slow")
+@Tag("integration")
+@Tag("latency")
 final class FaultsTest {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Pattern DEBUGGER_PORT = Pattern.compile("dt_socket at address: (\\d+)");
 
     @TempDir
     private static Path directory;
@@ -125,9 +122,7 @@ final class FaultsTest {
     void aHungLivenessCheckNeedsARestart() throws IOException {
         FaultTable.Row row = FaultTable.row("hung liveness check");
         int logged = node.log().length();
-        Matcher port = DEBUGGER_PORT.matcher(node.log());
-        assertThat(port.find()).isTrue();
-        try (Debugger debugger = Debugger.attach(Integer.parseInt(port.group(1)))) {
+        try (Debugger debugger = Debugger.attach(node)) {
             debugger.hangIn(WorkerPoolCheck.class, "check");
 
             row.awaitOn(node::get, () -> node.log().substring(logged));
@@ -162,7 +157,7 @@ final class FaultsTest {
     }
 
     private static void awaitGreen() {
-        await("green").atMost(PATIENCE).untilAsserted(() -> {
+        await("green").untilAsserted(() -> {
             for (String path : List.of("/livez", "/ready", "/health/quick")) {
                 assertThat(node.get(path).statusCode()).as(path).isEqualTo(200);
             }

@@ -4,22 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node on a small file system of its own, which only root can mount. */
+@Tag("integration")
 final class FullDiskTest {
 
     private static final int MEGABYTE = 1 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -48,14 +49,12 @@ final class FullDiskTest {
             fill(ballast, Files.getFileStore(disk).getUsableSpace() - 2 * MEGABYTE);
             writeUntilRefused(node.respPort());
 
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(node.get("/ready?verbose").body())
-                            .containsPattern("\\[-]disk failed: .*\\. Free space on the disk")
-                            .containsPattern("\\[-]rocksdb failed: .*\\. Free space on the disk"));
+            await().untilAsserted(() -> assertThat(node.get("/ready?verbose").body())
+                    .containsPattern("\\[-]disk failed: .*\\. Free space on the disk")
+                    .containsPattern("\\[-]rocksdb failed: .*\\. Free space on the disk"));
             Files.delete(ballast);
-            await().atMost(PATIENCE)
-                    .untilAsserted(() ->
-                            assertThat(node.get("/ready?verbose").statusCode()).isEqualTo(200));
+            await().untilAsserted(() ->
+                    assertThat(node.get("/ready?verbose").statusCode()).isEqualTo(200));
         }
     }
 

@@ -3,6 +3,10 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.HaproxyStats;
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -11,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * HAProxy routes clients to a node while the sidecar reports it ready. Its checks use HTTP/1.0 without a Host header, and reset the
  * connection after the status line.
  */
+@Tag("integration")
 final class HaproxyTest {
 
     /** The listeners and backends whose check reports whether the node is ready. */

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class KeptBackupsInBucketTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String PREFIX = "kept";
     private static final Generation GOOD = new Generation(1, false);
     private static final Generation BAD = new Generation(2, false);
@@ -83,10 +81,10 @@ final class KeptBackupsInBucketTest {
             HttpResponse<String> begun =
                     node.post("/api/v1/restore", request("good", ",\"restore_mode\":\"overwrite\""));
             assertThat(begun.statusCode()).as(begun.body()).isEqualTo(202);
-            await("the first shard").atMost(PATIENCE).until(proxy::isReached);
+            await("the first shard").until(proxy::isReached);
 
             Stream.of("bad-1", "bad-2", "bad-3").forEach(id -> backUp(node, id));
-            await("the rule").atMost(PATIENCE).until(() -> !ids(node).contains("bad-1"));
+            await("the rule").until(() -> !ids(node).contains("bad-1"));
             assertThat(ids(node)).containsExactly("bad-2", "bad-3", "good");
             assertThat(delete(node, "good").statusCode()).isEqualTo(409);
 
@@ -113,7 +111,7 @@ final class KeptBackupsInBucketTest {
             writer.awaitReadiness();
             other.awaitReadiness();
             writer.post("/api/v1/backup?wait=0", request("b1", ""));
-            await("the manifest").atMost(PATIENCE).until(late::isReached);
+            await("the manifest").until(late::isReached);
             assertThat(ids(other)).containsExactly("b1");
             assertThat(delete(other, "b1").statusCode()).isEqualTo(202);
             NodeJobs.awaitAll(other);

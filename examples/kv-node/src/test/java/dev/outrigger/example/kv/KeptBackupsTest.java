@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class KeptBackupsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String RULE = "\"rule\":\"default\"";
 
     @TempDir
@@ -201,7 +200,7 @@ final class KeptBackupsTest {
         Files.copy(directory.resolve("one/data/node-id"), twin.resolve("node-id"));
         Switch.NO_TRANSFERS.on(directory.resolve("one"));
         one().post("/api/v1/backup?wait=0", request(Place.IDS, "running"));
-        await().atMost(PATIENCE).until(() -> Place.IDS.location().names().contains("running-cluster-inprogress.json"));
+        await().until(() -> Place.IDS.location().names().contains("running-cluster-inprogress.json"));
         try (NodeProcess second = launch("twin").awaitReadiness()) {
             backUp(second, Place.IDS, "second");
         }
@@ -238,7 +237,7 @@ final class KeptBackupsTest {
     /** Waits until there are some backups, and all or none are from the future. */
     private static void awaitBackups(NodeProcess node, String location, int count, boolean fromFuture) {
         Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
-        await("backups").atMost(PATIENCE).until(() -> {
+        await("backups").until(() -> {
             List<Boolean> found = list(node, location).stream()
                     .map(backup -> Instant.parse(backup.string("timestamp")).isAfter(tomorrow))
                     .toList();

@@ -2,6 +2,7 @@ package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.StressRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills nodes at random moments of backups, restores, rehearsals and deletions, and of the starts that follow. */
 @Tag("stress")
+@Tag("slow")
 final class KilledNodeTest {
 
     private static final int DEFAULT_KILLS = 2;
@@ -28,7 +30,7 @@ final class KilledNodeTest {
 
     @Test
     void whateverMomentANodeIsKilledAtNothingIsHalfDone() throws Exception {
-        StressRun run = StressRun.start(DEFAULT_KILLS);
+        StressRun run = StressRun.start(StressRun.Kind.KV_NODE, DEFAULT_KILLS);
         Map<String, Integer> moments = new TreeMap<>();
         ExecutorService lanes = Executors.newFixedThreadPool(2);
         try (S3Server server = S3Server.start()) {

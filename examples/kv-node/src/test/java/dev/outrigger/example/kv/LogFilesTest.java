@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log files of a node, which must not contain secrets. */
+@Tag("slow")
 final class LogFilesTest {
 
     private static final String TOKEN = "c4n4ry-token";

@@ -3,6 +3,9 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -10,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** nginx in front of the sidecar, with its default HTTP/1.0 and with persistent connections. */
+@Tag("slow")
 final class NginxTest {
 
     private static final List<String> WAYS = List.of("/plain", "/kept");

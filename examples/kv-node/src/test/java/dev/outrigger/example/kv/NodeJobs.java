@@ -14,7 +14,6 @@ import java.util.Optional;
 /** Reads the jobs of a node from its sidecar. */
 final class NodeJobs {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final int MAX_BYTES = 1 << 20;
     private static final List<String> AT_WORK = List.of("pending", "running");
@@ -45,7 +44,6 @@ final class NodeJobs {
     /** Waits until all jobs have ended, and returns them. */
     static List<Job> awaitAll(NodeProcess node) {
         return await("the end of all jobs")
-                .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(PAUSE)
                 .until(() -> list(node), jobs -> jobs.stream().noneMatch(job -> AT_WORK.contains(job.state())));

@@ -2,6 +2,8 @@ package dev.outrigger.example.kv;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Running;
+import dev.outrigger.testing.Timeouts;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +26,6 @@ final class NodeProcess implements AutoCloseable {
 
     private static final Pattern RESP = Pattern.compile("RESP +127\\.0\\.0\\.1:(\\d+)");
     private static final Pattern OPS = Pattern.compile("sidecar +(https?)://127\\.0\\.0\\.1:(\\d+)");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final HttpClient HTTP = httpClient();
 
     private final Running java;
@@ -40,7 +41,7 @@ final class NodeProcess implements AutoCloseable {
             trusting.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
             return HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(Duration.ofSeconds(5))
+                    .connectTimeout(Timeouts.WAIT)
                     .sslContext(trusting)
                     .build();
         } catch (GeneralSecurityException e) {
@@ -91,7 +92,7 @@ final class NodeProcess implements AutoCloseable {
     NodeProcess awaitReadiness() {
         awaitService();
         try {
-            await("readiness").atMost(PATIENCE).until(() -> get("/ready").statusCode() == 200);
+            await("readiness").until(() -> get("/ready").statusCode() == 200);
             return this;
         } catch (RuntimeException e) {
             close();
@@ -103,7 +104,6 @@ final class NodeProcess implements AutoCloseable {
     void awaitService() {
         try {
             await("the node")
-                    .atMost(PATIENCE)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(10))
                     .until(() -> hasServed() || !isAlive());
@@ -195,7 +195,7 @@ final class NodeProcess implements AutoCloseable {
     private CompletableFuture<HttpResponse<String>> sendLater(
             String method, String path, HttpRequest.BodyPublisher body) {
         HttpRequest request = HttpRequest.newBuilder(uri(path))
-                .timeout(Duration.ofMinutes(2))
+                .timeout(Timeouts.WAIT)
                 .header("Content-Type", "application/json")
                 .method(method, body)
                 .build();
@@ -207,7 +207,7 @@ final class NodeProcess implements AutoCloseable {
     }
 
     private static HttpRequest request(URI uri, String... headers) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(30));
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(Timeouts.WAIT);
         if (headers.length > 0) {
             request.headers(headers);
         }

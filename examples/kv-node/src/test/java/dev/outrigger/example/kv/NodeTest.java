@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.example.kv.store.StoreException;
 import dev.outrigger.netty.SidecarStartException;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -232,7 +233,7 @@ class NodeTest {
 
     private static String resp(RunningNode node, String requests) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", node.respAddress().getPort())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(Timeouts.WAIT_MILLIS);
             socket.getOutputStream().write(requests.getBytes(US_ASCII));
             socket.shutdownOutput();
             return new String(socket.getInputStream().readAllBytes(), US_ASCII);

@@ -14,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -251,8 +250,7 @@ final class OpenApiTest {
             }
         }
         // The restore has interrupted the rehearsal, which begins again some seconds later.
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> send("GET", "/api/v1/backups/{id}").body().endsWith("\"restores\":[]}\n"));
+        await().until(() -> send("GET", "/api/v1/backups/{id}").body().endsWith("\"restores\":[]}\n"));
         assertKept(DELETION, operations.get(DELETION));
         assertKept("POST " + LAST, operations.get("POST " + LAST));
     }

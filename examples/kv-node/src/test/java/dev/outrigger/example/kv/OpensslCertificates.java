@@ -2,6 +2,8 @@ package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,63 +1,66 @@
 package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node is paused while it writes a backup, as a frozen virtual machine is, and continues when another process has taken over its volume. */
-@Tag("slow")
+@Tag("integration")
 final class PausedWriterTest {
 
+    private static final String CREATE = "dev.outrigger.backup.internal.create.";
+    private static final String ID = "paused";
     private static final String BACKUP = "{\"backup_id\":\"%s\",\"location\":\"%s\"}";
 
     @TempDir
     private Path directory;
 
-    @Test
-    void aWriterThatContinuesTooLateTakesNoFileFromTheBackup() throws Exception {
+    /** Each of the two tables has eight shards. */
+    @ParameterizedTest(name = "at call {2} of {0}.{1}")
+    @CsvSource({"ShardBackup, write, 12", "BackupAttempt, commit, 1"})
+    void aWriterThatContinuesTooLateTakesNoFileFromTheBackup(String type, String method, int calls) throws Exception {
         DirectoryLocation location = new DirectoryLocation(Files.createDirectory(directory.resolve("location")));
         Path volume = Files.createDirectory(directory.resolve("first"));
-        String[] options = location.nodeOptions().toArray(String[]::new);
-        try (NodeProcess first = NodeProcess.start(volume, options)) {
+        List<String> options = location.nodeOptions();
+        try (NodeProcess first =
+                NodeProcess.launch(volume, List.of(Debugger.OPTION), options).awaitReadiness()) {
             NodeContent.begin(first, new Generation(0, false));
-            String id = pauseWhileItWrites(first, location);
+            first.post("/api/v1/backup", BACKUP.formatted("loads-the-classes", location.url()));
+            NodeJobs.awaitAll(first);
+            Debugger debugger = Debugger.attach(first);
+            debugger.stopAllAt(
+                    CREATE + type,
+                    method,
+                    calls,
+                    () -> first.postLater("/api/v1/backup?wait=0", BACKUP.formatted(ID, location.url())));
+            first.pause(); // the threads of RocksDB too
+            assertThat(exists(location, "lower-" + ID + "-metadata.json")).isTrue();
+            assertThat(exists(location, ID + "-cluster-metadata.json")).isFalse();
+
             Path copy = Files.createDirectory(directory.resolve("second"));
             copy(volume.resolve("data"), copy.resolve("data"));
-            try (NodeProcess second = NodeProcess.start(copy, options)) {
+            try (NodeProcess second = NodeProcess.start(copy, options.toArray(String[]::new))) {
                 NodeJobs.awaitAll(second);
                 assertThat(location.listed())
                         .extracting(BackupLocation.Listed::id)
-                        .contains(id);
-                first.resume();
-                NodeJobs.awaitAll(first);
-                assertThat(location.leftovers()).isEmpty();
-                assertUndamaged(first, location, id);
-            }
-        }
-    }
+                        .contains(ID);
 
-    /** Pauses a node when it has written one of two tables. Returns the id of the backup. */
-    private static String pauseWhileItWrites(NodeProcess node, DirectoryLocation location) {
-        for (int round = 1; ; round++) {
-            String id = "b" + round;
-            node.postLater("/api/v1/backup?wait=0", BACKUP.formatted(id, location.url()))
-                    .join();
-            await().pollInterval(Duration.ofMillis(1)).until(() -> exists(location, "lower-" + id + "-metadata.json"));
-            node.pause();
-            if (!exists(location, id + "-cluster-metadata.json")) {
-                return id;
+                first.resume();
+                debugger.close();
+                NodeJobs.awaitAll(first);
+
+                assertThat(location.leftovers()).isEmpty();
+                assertUndamaged(first, location, ID);
             }
-            node.resume(); // It was faster.
-            NodeJobs.awaitAll(node);
         }
     }
 

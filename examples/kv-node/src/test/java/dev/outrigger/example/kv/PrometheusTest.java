@@ -3,23 +3,25 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prometheus scrapes a node, and the tests query Prometheus. */
+@Tag("integration")
 final class PrometheusTest {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** Matches the value in an answer with a single sample. */
     private static final Pattern ONE_VALUE = Pattern.compile("\"value\":\\[[0-9.]+,\"([^\"]+)\"\\]\\}\\]");
@@ -40,15 +42,13 @@ final class PrometheusTest {
             awaitValue(prometheus, "kv_request_duration_ms_bucket{operation=\"set\",le=\"+Inf\"}", 1);
             awaitValue(prometheus, "sum(outrigger_shards{status=\"healthy\"})", 16);
             awaitValue(prometheus, "sum(outrigger_scrape_errors_total)", 0);
-            await().atMost(PATIENCE)
-                    .until(() -> query("outrigger_http_requests_total{route=\"/metrics\",method=\"GET\",code=\"200\"}")
-                                    .orElse(0)
-                            > 1);
-            await().atMost(PATIENCE)
-                    .until(() -> query("histogram_quantile(0.9, outrigger_http_request_duration_seconds_bucket"
-                                            + "{route=\"/metrics\"})")
-                                    .orElse(0)
-                            > 0);
+            await().until(() -> query("outrigger_http_requests_total{route=\"/metrics\",method=\"GET\",code=\"200\"}")
+                            .orElse(0)
+                    > 1);
+            await().until(() -> query("histogram_quantile(0.9, outrigger_http_request_duration_seconds_bucket"
+                                    + "{route=\"/metrics\"})")
+                            .orElse(0)
+                    > 0);
             assertThat(query("scrape_samples_post_metric_relabeling").orElse(0)).isGreaterThan(100);
             assertThat(api("targets")).contains("\"health\":\"up\"", "\"lastError\":\"\"");
             assertThat(api("metadata?metric=kv_requests")).contains("\"type\":\"counter\"");
@@ -95,8 +95,7 @@ final class PrometheusTest {
                 awaitValue(prometheus, "up{job=\"token\"}", 1);
                 awaitValue(prometheus, "up{job=\"certificate\"}", 1);
                 awaitValue(prometheus, "up{job=\"nobody\"}", 0);
-                await().atMost(PATIENCE)
-                        .until(() -> api("targets").contains("server returned HTTP status 401 Unauthorized"));
+                await().until(() -> api("targets").contains("server returned HTTP status 401 Unauthorized"));
             }
         }
     }
@@ -136,13 +135,12 @@ final class PrometheusTest {
                         "--config.file=" + file,
                         "--storage.tsdb.path=" + directory.resolve("tsdb"),
                         "--web.listen-address=127.0.0.1:" + port));
-        await("Prometheus").atMost(PATIENCE).until(() -> FreePorts.accepts(port));
+        await("Prometheus").until(() -> FreePorts.accepts(port));
         return prometheus;
     }
 
     private void awaitValue(Running prometheus, String query, double value) {
         await(query)
-                .atMost(PATIENCE)
                 .untilAsserted(
                         () -> assertThat(query(query)).as(prometheus.output()).hasValue(value));
     }

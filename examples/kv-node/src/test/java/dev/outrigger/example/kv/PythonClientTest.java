@@ -7,15 +7,19 @@ import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The strict OpenMetrics parser of the Python client accepts the metrics. */
+@Tag("integration")
 final class PythonClientTest {
 
     private static final String OPENMETRICS = "application/openmetrics-text; version=1.0.0";

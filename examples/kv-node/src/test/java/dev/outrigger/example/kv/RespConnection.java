@@ -2,6 +2,7 @@ package dev.outrigger.example.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.testing.Timeouts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,15 +13,13 @@ import java.net.Socket;
 /** A RESP connection for replies of one line. */
 final class RespConnection implements AutoCloseable {
 
-    private static final int PATIENCE_MILLIS = 10_000;
-
     private final Socket socket;
     private final BufferedReader replies;
 
     RespConnection(int port) {
         try {
             socket = new Socket(InetAddress.getLoopbackAddress(), port);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(Timeouts.WAIT_MILLIS);
             replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

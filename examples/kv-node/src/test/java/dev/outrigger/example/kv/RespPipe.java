@@ -2,6 +2,7 @@ package dev.outrigger.example.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.testing.Timeouts;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -17,8 +18,6 @@ import java.util.Optional;
 /** A RESP connection for pipelined commands with binary values. */
 final class RespPipe implements AutoCloseable {
 
-    private static final int PATIENCE_MILLIS = 60_000;
-
     /** Few enough to avoid a deadlock, where both sides wait for the other to read. */
     private static final int AT_ONCE = 16;
 
@@ -29,7 +28,7 @@ final class RespPipe implements AutoCloseable {
     RespPipe(int port) {
         try {
             socket = new Socket(InetAddress.getLoopbackAddress(), port);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(Timeouts.WAIT_MILLIS);
             socket.setTcpNoDelay(true);
             out = new BufferedOutputStream(socket.getOutputStream());
             in = new BufferedInputStream(socket.getInputStream());

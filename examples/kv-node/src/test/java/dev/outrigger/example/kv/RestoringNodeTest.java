@@ -9,13 +9,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose restore is blocked when it downloads the first shard. */
+@Tag("integration")
 final class RestoringNodeTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String LOCATION = "\"location\":\"s3://" + S3Server.BUCKET + "/held\"";
     private static final Generation FIRST = new Generation(1, false);
 
@@ -35,7 +36,7 @@ final class RestoringNodeTest {
         content = NodeContent.begin(node, FIRST);
         HttpResponse<String> made = node.post("/api/v1/backup", "{\"backup_id\":\"b1\"," + LOCATION + "}");
         assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
-        await("readiness").atMost(PATIENCE).until(() -> ready().statusCode() == 200);
+        await("readiness").until(() -> ready().statusCode() == 200);
     }
 
     private void start() {
@@ -63,7 +64,7 @@ final class RestoringNodeTest {
     private String restore(String rest) {
         HttpResponse<String> begun = node.post("/api/v1/restore", "{\"backup_id\":\"b1\"," + LOCATION + rest + "}");
         assertThat(begun.statusCode()).as(begun.body()).isEqualTo(202);
-        await("the first shard").atMost(PATIENCE).until(proxy::isReached);
+        await("the first shard").until(proxy::isReached);
         return NodeJobs.json(begun).string("job_id");
     }
 
@@ -73,12 +74,10 @@ final class RestoringNodeTest {
         restore(",\"table_names\":[\"lower\"]");
         assertThat(ready().statusCode()).isEqualTo(503);
         assertThat(ready().body()).contains("\"gate:restoring\"");
-        await("the progress")
-                .atMost(PATIENCE)
-                .until(() -> ready().body().contains(",\"phase\":\"downloading tables of a backup\"}"));
+        await("the progress").until(() -> ready().body().contains(",\"phase\":\"downloading tables of a backup\"}"));
         assertThat(node.get("/livez").statusCode()).isEqualTo(200);
         proxy.release();
-        await("readiness").atMost(PATIENCE).until(() -> ready().statusCode() == 200);
+        await("readiness").until(() -> ready().statusCode() == 200);
         assertThat(content.read(node, "lower", "lower", List.of(FIRST))).containsExactly(FIRST);
     }
 
@@ -94,7 +93,7 @@ final class RestoringNodeTest {
     void aNodeThatDrainsTakesNoNewWorkAndLetsWhatRunsBeCanceled() {
         String job = restore(",\"restore_mode\":\"overwrite\"");
         node.stop();
-        await("the drain").atMost(PATIENCE).until(() -> ready().statusCode() == 503);
+        await("the drain").until(() -> ready().statusCode() == 503);
         assertThat(node.post("/api/v1/backup", "{\"backup_id\":\"b2\"," + LOCATION + "}")
                         .statusCode())
                 .isEqualTo(503);
@@ -122,7 +121,7 @@ final class RestoringNodeTest {
     void aNodeThatIsKilledDuringARehearsalKeepsItsTablesAndNothingElse() {
         HttpResponse<String> begun = node.post("/api/v1/backups/b1/prove", "{" + LOCATION + "}");
         assertThat(begun.statusCode()).as(begun.body()).isEqualTo(202);
-        await("the first shard").atMost(PATIENCE).until(proxy::isReached);
+        await("the first shard").until(proxy::isReached);
         assertThat(directory.resolve("data/restore")).isNotEmptyDirectory();
         node.killAfter(Duration.ZERO);
         proxy.release();

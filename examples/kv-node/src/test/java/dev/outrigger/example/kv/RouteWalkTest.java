@@ -3,6 +3,7 @@ package dev.outrigger.example.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * address that is not allowed. The expected permission follows from the contract: the probes are listed here, and every other GET needs
  * read permission.
  */
+@Tag("integration")
 final class RouteWalkTest {
 
     private static final Set<String> PROBES = Set.of(
@@ -115,7 +118,7 @@ final class RouteWalkTest {
         try (Socket socket = new Socket()) {
             socket.bind(new InetSocketAddress(InetAddress.getByName(from), 0));
             socket.connect(new InetSocketAddress(INSIDE, address.getPort()));
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(Timeouts.WAIT_MILLIS);
             String request =
                     method + " " + target + " HTTP/1.1\r\nHost: localhost\r\n" + token + "Connection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(ISO_8859_1));

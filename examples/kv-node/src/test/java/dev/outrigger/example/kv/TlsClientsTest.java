@@ -3,6 +3,8 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -11,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** openssl and curl as clients of a sidecar that speaks TLS. */
+@Tag("slow")
 final class TlsClientsTest {
 
     @TempDir
@@ -137,8 +141,7 @@ final class TlsClientsTest {
         for (String name : new String[] {"server.crt", "server.key"}) {
             Files.copy(renewed.resolve(name), directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         }
-        await().atMost(Duration.ofSeconds(20))
-                .pollInterval(Duration.ofMillis(250))
+        await().pollInterval(Duration.ofMillis(250))
                 .untilAsserted(() -> assertThat(curl(
                                 "/ping", "--cacert", others.certificate("ca").toString()))
                         .isEqualTo("pong 200"));
@@ -147,8 +150,7 @@ final class TlsClientsTest {
     @Test
     void aNewTokenIsTakenWithinSeconds() throws Exception {
         Files.writeString(directory.resolve("tokens"), "reader read another\n");
-        await().atMost(Duration.ofSeconds(20))
-                .pollInterval(Duration.ofMillis(250))
+        await().pollInterval(Duration.ofMillis(250))
                 .untilAsserted(() -> assertThat(curl("/metrics", "-H", "Authorization: Bearer another"))
                         .endsWith(" 200"));
         assertThat(curl("/metrics", "-H", "Authorization: Bearer read-me")).endsWith(" 401");

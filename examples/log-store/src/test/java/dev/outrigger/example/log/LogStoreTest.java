@@ -15,7 +15,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,18 +49,14 @@ class LogStoreTest {
             assertThat(program.post("backup")).startsWith("200").contains("\"status\":\"completed\"");
 
             assertThat(program.post("backups/monday/prove")).startsWith("202");
-            await("the proof")
-                    .atMost(Duration.ofSeconds(60))
-                    .until(() -> program.get("/api/v1/backups").contains("\"proven_by\":\"restore\""));
+            await("the proof").until(() -> program.get("/api/v1/backups").contains("\"proven_by\":\"restore\""));
 
             assertThat(program.run("append audit after the backup")).isEqualTo("record 3");
             assertThat(program.run("drop audit")).isEqualTo("dropped");
             assertThat(program.read("audit")).isEmpty();
 
             assertThat(program.post("restore")).startsWith("202");
-            await("the restored log")
-                    .atMost(Duration.ofSeconds(60))
-                    .until(() -> program.read("audit"), List.of("hello world", "again")::equals);
+            await("the restored log").until(() -> program.read("audit"), List.of("hello world", "again")::equals);
             assertThat(program.run("append audit more")).isEqualTo("record 4");
         }
     }

@@ -2,6 +2,8 @@ package dev.outrigger.example.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,9 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The alert rules of {@code examples/observability}, without Prometheus. */
+@Tag("slow")
 class AlertRulesTest {
 
     private static final Path CASES = Prometheus.FILES.resolve("alerts_test.yml");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The alerts and the dashboard of {@code examples/observability}, with a real Prometheus and real nodes. */
 @Tag("alerts")
+@Tag("slow")
 class AlertsTest {
 
     private static final Path ALERTS = Prometheus.FILES.resolve("alerts.yml");

@@ -20,13 +20,16 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The dependency rules of raft-kv. */
+@Tag("documents")
 class ArchitectureTest {
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("/dev/outrigger/testing/"))
             .importPackages("dev.outrigger");
 
     private static final String EXAMPLES = "dev.outrigger.example..";

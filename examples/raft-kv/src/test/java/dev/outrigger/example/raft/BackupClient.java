@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.testing.Timeouts;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -58,7 +59,7 @@ final class BackupClient {
     JsonObject awaitEnd(String node, String job) {
         try {
             return await("the end of job " + job + " at " + node)
-                    .atMost(ClusterProcesses.PATIENCE.multipliedBy(2))
+                    .atMost(Timeouts.WAIT.multipliedBy(2))
                     .ignoreException(UncheckedIOException.class)
                     .until(
                             () -> document(Http.get(cluster.ops(node), "/api/v1/jobs/" + job)),

@@ -3,7 +3,6 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -12,8 +11,6 @@ import java.util.stream.Stream;
 
 /** What the sidecars of a cluster answer about its members and shards. */
 final class ClusterAnswers {
-
-    static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final Pattern SHARDS = Pattern.compile("\"shards\":\\[([0-9,]*)\\]");
 
@@ -25,14 +22,13 @@ final class ClusterAnswers {
 
     /** Waits until the first node knows a leader, and returns it. */
     String awaitLeader() {
-        await("a leader").atMost(PATIENCE).until(() -> !cluster.leader("n1").isEmpty());
+        await("a leader").until(() -> !cluster.leader("n1").isEmpty());
         return cluster.leader("n1");
     }
 
     /** Waits until a node may be restarted. */
     void awaitSafe(String node) {
         await(node)
-                .atMost(PATIENCE)
                 .untilAsserted(
                         () -> assertThat(get(node, "/cluster/restart-safety")).contains("\"safe\":true"));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.raft.store.Directories;
+import dev.outrigger.testing.StressRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up all shards of three nodes and restores them, also while the coordinator or the leader of a shard is killed. */
+@Tag("integration")
 class ClusterBackupTest {
 
     private static final int CLIENTS = 8;
@@ -33,8 +35,7 @@ class ClusterBackupTest {
         List<Integer> most;
         try (ClusterProcesses cluster = ClusterProcesses.ofThree(directory);
                 PairWriters writers = PairWriters.start(ports(cluster), CLIENTS)) {
-            await().atMost(ClusterProcesses.PATIENCE)
-                    .until(() -> writers.acknowledged().stream().allMatch(number -> number > 20));
+            await().until(() -> writers.acknowledged().stream().allMatch(number -> number > 20));
             least = writers.acknowledged();
             String job = client(cluster).startBackup("n2", "night");
             assertThat(client(cluster).awaitEnd("n2", job).string("state")).isEqualTo("completed");
@@ -44,8 +45,7 @@ class ClusterBackupTest {
                     .isEqualTo("restore");
             assertThat(leftovers(cluster)).isEmpty();
             List<Integer> then = writers.acknowledged();
-            await().atMost(ClusterProcesses.PATIENCE)
-                    .until(() -> writers.acknowledged().get(0) > then.get(0) + 20);
+            await().until(() -> writers.acknowledged().get(0) > then.get(0) + 20);
         }
         for (String node : List.of("n1", "n2", "n3")) {
             Directories.delete(directory.resolve("data").resolve(node));
@@ -63,9 +63,10 @@ class ClusterBackupTest {
     }
 
     @Test
+    @Tag("slow")
     @Tag("stress")
     void aBackupWhoseCoordinatorOrLeaderIsKilledIsWholeOrNotThere() throws Exception {
-        StressRun run = StressRun.start(1);
+        StressRun run = StressRun.start(StressRun.Kind.RAFT_KV, 1);
         long seed = run.seed();
         Random random = new Random(seed);
         try (ClusterProcesses cluster = ClusterProcesses.ofThree(directory);
@@ -131,9 +132,10 @@ class ClusterBackupTest {
     }
 
     @Test
+    @Tag("slow")
     @Tag("stress")
     void aRestoreDuringWhichANodeIsKilledBringsBackWholeTablesOrNone() throws Exception {
-        StressRun run = StressRun.start(1);
+        StressRun run = StressRun.start(StressRun.Kind.RAFT_KV, 1);
         long seed = run.seed();
         Random random = new Random(seed);
         try (ClusterProcesses cluster = ClusterProcesses.ofThree(directory)) {
@@ -158,9 +160,7 @@ class ClusterBackupTest {
                             .as("seed %d", seed)
                             .isEmpty();
                 }
-                await("nothing is left over")
-                        .atMost(Duration.ofSeconds(30))
-                        .until(() -> leftovers(cluster).isEmpty());
+                await("nothing is left over").until(() -> leftovers(cluster).isEmpty());
             }
         }
     }
@@ -173,8 +173,7 @@ class ClusterBackupTest {
     private static List<Integer> write(ClusterProcesses cluster, int least) {
         PairWriters writers = PairWriters.start(ports(cluster), CLIENTS);
         try {
-            await().atMost(ClusterProcesses.PATIENCE)
-                    .until(() -> writers.acknowledged().stream().allMatch(number -> number >= least));
+            await().until(() -> writers.acknowledged().stream().allMatch(number -> number >= least));
         } finally {
             writers.close();
         }
@@ -183,8 +182,7 @@ class ClusterBackupTest {
 
     private static void pass(PairWriters writers, int more) {
         int begin = writers.acknowledged().get(0);
-        await().atMost(ClusterProcesses.PATIENCE)
-                .pollInterval(Duration.ofMillis(2))
+        await().pollInterval(Duration.ofMillis(2))
                 .until(() -> writers.acknowledged().get(0) >= begin + more);
     }
 

@@ -2,9 +2,10 @@ package dev.outrigger.example.raft;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Running;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,8 +16,6 @@ import java.util.stream.Collectors;
 
 /** A cluster whose nodes are separate processes, which can be killed. */
 final class ClusterProcesses implements AutoCloseable {
-
-    static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final int PORTS_EACH = 3;
 
@@ -152,7 +151,6 @@ final class ClusterProcesses implements AutoCloseable {
 
     void awaitReady(String name) {
         await(name)
-                .atMost(PATIENCE)
                 .conditionEvaluationListener(condition -> {
                     if (!nodes.get(name).isAlive()) {
                         throw new IllegalStateException(log(name));
@@ -203,7 +201,6 @@ final class ClusterProcesses implements AutoCloseable {
     String leaderOf(int shard) {
         Pattern leads = Pattern.compile("\"address\":\"([^\"]+)\",\"shards\":\\[(?:\\d+,)*" + shard + "[,\\]]");
         return await("a leader of shard " + shard)
-                .atMost(PATIENCE)
                 .until(
                         () -> leads.matcher(Http.get(ops(names().get(0)), "/cluster/shards?type=kv")
                                         .body())

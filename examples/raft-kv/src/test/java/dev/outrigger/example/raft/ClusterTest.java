@@ -3,19 +3,22 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.FaultTable;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the sidecars of three nodes answer about their cluster. All tests use the same cluster, and leave it with three nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+@Tag("latency")
 class ClusterTest {
 
     private static final List<String> NAMES = List.of("n1", "n2", "n3");
@@ -44,7 +47,6 @@ class ClusterTest {
         String leader = answers.awaitLeader();
         for (String node : NAMES) {
             await(node)
-                    .atMost(ClusterAnswers.PATIENCE)
                     .untilAsserted(() -> assertThat(answers.members(node))
                             .isEqualTo("{\"selfAddress\":\"" + node + "\",\"leader\":\"" + leader + "\",\"members\":["
                                     + Stream.of("n1", "n2", "n3")
@@ -55,7 +57,6 @@ class ClusterTest {
             assertThat(answers.get(node, "/cluster/leader"))
                     .isEqualTo("{\"leader\":\"" + leader + "\",\"isSelf\":" + leader.equals(node) + "}");
             await(node)
-                    .atMost(ClusterAnswers.PATIENCE)
                     .untilAsserted(
                             () -> assertThat(answers.get(node, "/cluster/restart-safety"))
                                     .isEqualTo(
@@ -67,7 +68,7 @@ class ClusterTest {
     @Test
     void eachShardIsLedByOneMemberAsEveryNodeTells() {
         for (String node : NAMES) {
-            await(node).atMost(ClusterAnswers.PATIENCE).untilAsserted(() -> {
+            await(node).untilAsserted(() -> {
                 String regions = answers.get(node, "/cluster/shards?type=kv");
                 assertThat(regions)
                         .matches("\\{\"typeName\":\"kv\",\"regions\":\\[" + region("n1") + "," + region("n2") + ","
@@ -86,12 +87,12 @@ class ClusterTest {
         cluster.kill("n3");
 
         for (String node : List.of("n1", "n2")) {
-            await(node + " of its peer")
-                    .atMost(Duration.ofSeconds(10))
-                    .untilAsserted(() -> assertThat(answers.get(node, "/health/cluster"))
+            FaultTable.awaitShown(
+                    node + " names a killed peer",
+                    () -> assertThat(answers.get(node, "/health/cluster"))
                             .containsPattern(
                                     "\"name\":\"n3\",\"kind\":\"peer\",\"url\":\"[^\"]+\",\"status\":\"offline\""));
-            await(node).atMost(ClusterAnswers.PATIENCE).untilAsserted(() -> {
+            await(node).untilAsserted(() -> {
                 assertThat(answers.members(node)).contains(answers.member("n3", "unreachable", node));
                 assertThat(Http.status(cluster.ops(node), "/ready")).isEqualTo(200);
                 assertThat(Http.status(cluster.ops(node), "/health")).isEqualTo(200);
@@ -108,7 +109,7 @@ class ClusterTest {
         cluster.start("n3");
         cluster.awaitReady("n3");
         for (String node : NAMES) {
-            await(node).atMost(ClusterAnswers.PATIENCE).untilAsserted(() -> {
+            await(node).untilAsserted(() -> {
                 assertThat(answers.members(node)).contains(answers.member("n3", "up", node));
                 assertThat(Http.get(cluster.ops(node), "/cluster/restart-safety")
                                 .statusCode())
@@ -123,7 +124,7 @@ class ClusterTest {
         cluster.kill("n2");
         cluster.kill("n3");
 
-        await().atMost(ClusterAnswers.PATIENCE).until(() -> Http.status(cluster.ops("n1"), "/ready") == 503);
+        await().until(() -> Http.status(cluster.ops("n1"), "/ready") == 503);
         assertThat(Http.status(cluster.ops("n1"), "/health")).isEqualTo(200);
         assertThat(answers.get("n1", "/cluster/leader")).isEqualTo("{\"leader\":null,\"isSelf\":false}");
         assertThat(RespConnection.askOnce(cluster.resp("n1"), "GET other")).startsWith("-CLUSTERDOWN ");

@@ -3,26 +3,24 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.OperatingSystemMXBean;
+import dev.outrigger.testing.FaultTable;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Causes the faults of a cluster that {@code docs/troubleshooting.md} lists, and repairs them as the page says. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+@Tag("latency")
 class FaultsTest {
-
-    private static final Duration LIMIT = Duration.ofSeconds(10);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Map<String, Integer> logged = new HashMap<>();
 
@@ -43,7 +41,7 @@ class FaultsTest {
     void awaitGreen() {
         for (String name : cluster.names()) {
             int port = cluster.ops(name);
-            await(name).atMost(PATIENCE).untilAsserted(() -> {
+            await(name).untilAsserted(() -> {
                 for (String path : List.of("/livez", "/ready", "/health/quick")) {
                     assertThat(Http.status(port, path)).as(path).isEqualTo(200);
                 }
@@ -83,22 +81,13 @@ class FaultsTest {
     private void awaitShown(String fault, String node, String another) {
         FaultTable.Row here = FaultTable.row(fault, "the node itself");
         FaultTable.Row there = FaultTable.row(fault, "another node");
-        long start = System.nanoTime();
-        await(fault).atMost(limit()).pollDelay(Duration.ZERO).untilAsserted(() -> {
-            here.assertShown(cluster.ops(node), newLog(node));
-            there.assertShown(cluster.ops(another), newLog(another));
+        FaultTable.awaitShown(fault, () -> {
+            here.assertShown(path -> Http.get(cluster.ops(node), path), newLog(node));
+            there.assertShown(path -> Http.get(cluster.ops(another), path), newLog(another));
         });
-        System.out.printf("%s: shown after %d ms%n", fault, (System.nanoTime() - start) / 1_000_000);
     }
 
     private String newLog(String name) {
         return cluster.log(name).substring(logged.get(name));
-    }
-
-    /** Returns ten seconds, and more on a machine that has more to do than it can: everything takes longer there. */
-    private static Duration limit() {
-        OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
-        double load = machine.getSystemLoadAverage() / machine.getAvailableProcessors();
-        return Duration.ofMillis((long) (LIMIT.toMillis() * Math.max(1, load)));
     }
 }

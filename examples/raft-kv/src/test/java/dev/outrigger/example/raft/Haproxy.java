@@ -2,6 +2,10 @@ package dev.outrigger.example.raft;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.HaproxyStats;
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +57,6 @@ final class Haproxy implements AutoCloseable {
     /** Waits until HAProxy reports a status of a node. */
     void awaitStatus(String node, String status) {
         await("HAProxy of " + node)
-                .atMost(ClusterProcesses.PATIENCE)
                 .ignoreExceptions()
                 .until(() -> status.equals(statistics(node).get("status")));
     }

@@ -2,6 +2,7 @@ package dev.outrigger.example.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -10,14 +11,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
-import java.time.Duration;
 
 /** Sends HTTP requests to a port of loopback. */
 final class Http {
 
     private static final HttpClient CLIENT = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(5))
+            .connectTimeout(Timeouts.WAIT)
             .build();
 
     private Http() {}
@@ -43,7 +43,7 @@ final class Http {
 
     private static HttpRequest.Builder request(int port, String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(Duration.ofSeconds(30));
+                .timeout(Timeouts.WAIT);
     }
 
     /** Reads a body as text, without the line feed at the end of a JSON document. */

@@ -3,6 +3,7 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.StressRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills and restarts nodes at random moments under load. */
 @Tag("stress")
+@Tag("slow")
 class KilledNodesTest {
 
     @TempDir
@@ -20,7 +22,7 @@ class KilledNodesTest {
 
     @Test
     void whatWasAcknowledgedIsThereAndTheOthersSayHowTheyAre() throws Exception {
-        StressRun run = StressRun.start(1);
+        StressRun run = StressRun.start(StressRun.Kind.RAFT_KV, 1);
         long seed = run.seed();
         Random random = new Random(seed);
         int kills = 0;
@@ -63,7 +65,7 @@ class KilledNodesTest {
         List<String> others =
                 cluster.names().stream().filter(name -> !name.equals(victim)).toList();
         for (String node : others) {
-            await(node + " without " + victim).atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            await(node + " without " + victim).untilAsserted(() -> {
                 assertThat(Http.status(cluster.ops(node), "/health")).isEqualTo(200);
                 assertThat(Http.status(cluster.ops(node), "/ready")).isEqualTo(200);
                 assertThat(Http.get(cluster.ops(node), "/health/cluster").body())
@@ -74,16 +76,13 @@ class KilledNodesTest {
                         .contains("outrigger_peer_up{peer=\"" + victim + "\"} 0");
             });
         }
-        await("service without " + victim).atMost(Duration.ofSeconds(30)).until(() -> clients.answered() > before + 50);
+        await("service without " + victim).until(() -> clients.answered() > before + 50);
     }
 
     /** Waits until the clients have done some operations. */
     private static void pass(WritingClients clients, int operations) {
         long begin = clients.answered();
-        await("operations")
-                .atMost(ClusterProcesses.PATIENCE)
-                .pollInterval(Duration.ofMillis(2))
-                .until(() -> clients.answered() >= begin + operations);
+        await("operations").pollInterval(Duration.ofMillis(2)).until(() -> clients.answered() >= begin + operations);
     }
 
     private static boolean isPlain(String refusal) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class MemberChangesTest {
 
     /** The members after n4 has joined and n2 has died. */
@@ -52,16 +54,14 @@ class MemberChangesTest {
 
         for (String node : cluster.names()) {
             await(node)
-                    .atMost(ClusterAnswers.PATIENCE)
                     .untilAsserted(() -> assertThat(answers.members(node)).contains(answers.member("n4", "up", node)));
         }
         assertThat(Http.status(cluster.ops("n4"), "/startup")).isEqualTo(200);
         assertThat(RespConnection.askOnce(cluster.resp("n4"), "GET key-49")).isEqualTo("v");
         answers.awaitSafe("n4");
         cluster.kill("n2"); // three of four go on
-        await().atMost(ClusterAnswers.PATIENCE)
-                .until(() -> RespConnection.askOnce(cluster.resp("n4"), "SET key-0 w")
-                        .equals("+OK"));
+        await().until(() ->
+                RespConnection.askOnce(cluster.resp("n4"), "SET key-0 w").equals("+OK"));
     }
 
     @Test
@@ -75,13 +75,12 @@ class MemberChangesTest {
                         .statusCode())
                 .isEqualTo(404);
 
-        await().atMost(ClusterAnswers.PATIENCE)
-                .untilAsserted(() -> assertThat(Http.post(cluster.ops("n1"), "/cluster/down", "{\"address\":\"n2\"}")
-                                .body())
-                        .isEqualTo("{\"downed\":\"n2\"}"));
+        await().untilAsserted(() -> assertThat(Http.post(cluster.ops("n1"), "/cluster/down", "{\"address\":\"n2\"}")
+                        .body())
+                .isEqualTo("{\"downed\":\"n2\"}"));
 
         for (String node : LEFT) {
-            await(node).atMost(ClusterAnswers.PATIENCE).untilAsserted(() -> {
+            await(node).untilAsserted(() -> {
                 assertThat(answers.members(node)).contains(answers.member("n2", "removed", node));
                 assertThat(answers.shards(node)).containsExactlyInAnyOrder("0", "1", "2", "3");
                 assertThat(Http.status(cluster.ops(node), "/ready")).isEqualTo(200);
@@ -107,7 +106,7 @@ class MemberChangesTest {
 
         List<String> others = LEFT.stream().filter(name -> !name.equals(leader)).toList();
         for (String node : others) {
-            await(node).atMost(ClusterAnswers.PATIENCE).untilAsserted(() -> {
+            await(node).untilAsserted(() -> {
                 assertThat(answers.members(node)).doesNotContain("\"address\":\"" + leader + "\"");
                 assertThat(others).contains(cluster.leader(node));
                 assertThat(answers.shards(node)).containsExactlyInAnyOrder("0", "1", "2", "3");
@@ -115,9 +114,8 @@ class MemberChangesTest {
             assertThat(RespConnection.askOnce(cluster.resp(node), "GET k")).isEqualTo("v");
             assertThat(Http.status(cluster.ops(node), "/ready")).isEqualTo(200);
         }
-        await().atMost(ClusterAnswers.PATIENCE)
-                .untilAsserted(() -> assertThat(answers.members(leader))
-                        .contains("\"address\":\"" + leader + "\",\"status\":\"removed\""));
+        await().untilAsserted(() ->
+                assertThat(answers.members(leader)).contains("\"address\":\"" + leader + "\",\"status\":\"removed\""));
         assertThat(Http.status(cluster.ops(leader), "/health")).isEqualTo(200);
     }
 }

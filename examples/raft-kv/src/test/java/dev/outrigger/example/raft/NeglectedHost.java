@@ -5,6 +5,7 @@ import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.netty.Listener;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.Tls;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

@@ -3,6 +3,7 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Timings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Isolates the leader from the other members while clients write to all three. The operations must stay linearizable. */
 @Tag("stress")
+@Tag("slow")
+@Tag("latency")
 class PartitionTest {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -27,19 +28,19 @@ class PartitionTest {
             List<String> others =
                     cluster.names().stream().filter(name -> !name.equals(alone)).toList();
             WritingClients clients = WritingClients.start(ports, 6);
-            await().atMost(PATIENCE).until(() -> clients.answered() > 500);
+            await().until(() -> clients.answered() > 500);
             cluster.links().isolate(alone);
             long cut = System.nanoTime();
             for (String node : others) {
                 await(node + " names " + alone)
-                        .atMost(Duration.ofSeconds(10)) // takes 5 s on an idle machine
                         .until(() -> Http.get(cluster.ops(node), "/health/cluster")
                                 .body()
                                 .matches(".*\"name\":\"" + alone + "\"[^}]*\"status\":\"offline\".*"));
             }
-            long named = (System.nanoTime() - cut) / 1_000_000;
+            Timings.report(
+                    "partition, on the other nodes", Duration.ofSeconds(10), Duration.ofNanos(System.nanoTime() - cut));
 
-            await(alone + " alone").atMost(PATIENCE).untilAsserted(() -> {
+            await(alone + " alone").untilAsserted(() -> {
                 assertThat(Http.status(cluster.ops(alone), "/ready")).isEqualTo(503);
                 assertThat(Http.get(cluster.ops(alone), "/cluster/members").body())
                         .containsPattern("\"" + others.get(0) + "\",\"status\":\"unreachable\"")
@@ -53,7 +54,7 @@ class PartitionTest {
             assertThat(RespConnection.askOnce(cluster.resp(alone), "SET key-x v"))
                     .matches("-(CLUSTERDOWN|TRYAGAIN) .*");
             for (String node : others) {
-                await(node).atMost(PATIENCE).untilAsserted(() -> {
+                await(node).untilAsserted(() -> {
                     assertThat(Http.status(cluster.ops(node), "/ready")).isEqualTo(200);
                     assertThat(Http.get(cluster.ops(node), "/cluster/members").body())
                             .contains("\"address\":\"" + alone + "\",\"status\":\"unreachable\"");
@@ -67,8 +68,7 @@ class PartitionTest {
             assertThat(RespConnection.askOnce(cluster.resp(alone), "GET key-y")).isEqualTo("v");
             assertThat(clients.nonLinearizableKeys()).isEmpty();
             System.out.printf(
-                    "partition: named after %d ms, %d operations, %d refused, slowest answer %d ms%n",
-                    named,
+                    "partition: %d operations, %d refused, slowest answer %d ms%n",
                     clients.answered(),
                     clients.refusals().size(),
                     clients.longest().toMillis());

@@ -3,6 +3,9 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -59,14 +62,13 @@ final class Prometheus implements AutoCloseable {
                         "--config.file=" + file,
                         "--storage.tsdb.path=" + directory.resolve("tsdb"),
                         "--web.listen-address=127.0.0.1:" + port));
-        await("Prometheus").atMost(ClusterProcesses.PATIENCE).until(() -> FreePorts.accepts(port));
+        await("Prometheus").until(() -> FreePorts.accepts(port));
         return new Prometheus(program, port);
     }
 
     /** Waits until a query has a single value. */
     void awaitValue(String query, String value) {
         await(query)
-                .atMost(ClusterProcesses.PATIENCE)
                 .untilAsserted(
                         () -> assertThat(value(query)).as(program.output()).isEqualTo(value));
     }

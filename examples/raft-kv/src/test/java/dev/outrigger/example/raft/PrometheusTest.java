@@ -1,10 +1,12 @@
 package dev.outrigger.example.raft;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prometheus, with the configuration of the example, scrapes each node of a cluster. */
+@Tag("slow")
 class PrometheusTest {
 
     @TempDir

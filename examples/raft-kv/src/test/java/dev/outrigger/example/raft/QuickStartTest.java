@@ -3,14 +3,18 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Running;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The quick start: a whole cluster in one process. */
+@Tag("slow")
 class QuickStartTest {
 
     @TempDir
@@ -23,7 +27,6 @@ class QuickStartTest {
         List<Integer> ops = ports.subList(6, 9);
         try (Running nodes = start("--cluster=" + layout(ports), "--data=" + directory.resolve("data"))) {
             await("the nodes")
-                    .atMost(ClusterProcesses.PATIENCE)
                     .until(() -> !nodes.isAlive() || ops.stream().allMatch(port -> Http.status(port, "/ready") == 200));
             assertThat(nodes.output())
                     .contains("raft-kv serves. Its data is in " + directory.resolve("data"))
@@ -64,7 +67,7 @@ class QuickStartTest {
         List<Integer> ports = FreePorts.take(9);
         String layout = "--cluster=" + layout(ports);
         try (Running nodes = start(layout, "--data=" + directory.resolve("data"))) {
-            await().atMost(ClusterProcesses.PATIENCE).until(() -> !nodes.isAlive() || FreePorts.accepts(ports.get(8)));
+            await().until(() -> !nodes.isAlive() || FreePorts.accepts(ports.get(8)));
             try (Running late =
                     Running.start(directory, "late", command(layout, "--data=" + directory.resolve("other")))) {
                 assertThat(late.awaitEnd()).as(late.output()).isEqualTo(1);

@@ -2,6 +2,7 @@ package dev.outrigger.example.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.testing.Timeouts;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,14 +17,12 @@ final class RespConnection implements AutoCloseable {
     /** Stands for a missing value. */
     static final String NIL = "(nil)";
 
-    private static final int PATIENCE_MILLIS = 20_000;
-
     private final Socket socket;
     private final BufferedReader replies;
 
     RespConnection(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(Timeouts.WAIT_MILLIS);
         replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
     }
 

@@ -3,13 +3,16 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.Running;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restarts one node after another, each when {@code /cluster/restart-safety} allows it, while clients connect through HAProxy. */
+@Tag("slow")
 class RollingRestartTest {
 
     @TempDir
@@ -24,14 +27,11 @@ class RollingRestartTest {
                 WritingClients clients = WritingClients.start(List.of(haproxy.port()), 6)) {
             for (String node : cluster.names()) {
                 await("leave to stop " + node)
-                        .atMost(ClusterProcesses.PATIENCE)
                         .until(() -> Http.status(cluster.ops(node), "/cluster/restart-safety") == 200);
                 long before = clients.answered();
                 assertThat(cluster.stop(node)).as(cluster.log(node)).isEqualTo(143);
                 assertThat(load.end()).as(load.output()).isEmpty();
-                await("service without " + node)
-                        .atMost(Duration.ofSeconds(30))
-                        .until(() -> clients.answered() > before + 100);
+                await("service without " + node).until(() -> clients.answered() > before + 100);
                 cluster.start(node);
                 cluster.awaitReady(node);
                 haproxy.awaitStatus(node, "UP");

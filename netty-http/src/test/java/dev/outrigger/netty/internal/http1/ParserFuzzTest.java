@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.http.ProblemException;
+import dev.outrigger.testing.StressRun;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -14,21 +15,20 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 
 /**
  * Checks with mutated requests that the parser accepts nothing that the codec of Netty refuses, and finds the same body. A fix of
  * the codec thus reaches this parser with the next version of Netty.
  *
- * <p>It runs for a minute. {@code -Dfuzz.seconds=600} makes it longer, and {@code -Dfuzz.seed=…} repeats a run.
+ * <p>A round is one request. {@code -Dstress.parser=10m} tries new ones for ten minutes.
  */
 @Tag("newest")
-@Tag("slow")
+@Tag("stress")
 final class ParserFuzzTest {
 
+    private static final int DEFAULT_ROUNDS = 20_000;
     private static final int MAX_BYTES = 64 * 1024;
     private static final String REFUSED = "refused";
     private static final String ODD = "\r\n\t \"\\;:=,/?#%|{}[]()<>@+-_.0159afAFxGPH\u0000\u000b\u007f\u0080\u00ff";
@@ -39,19 +39,17 @@ final class ParserFuzzTest {
             .toList();
 
     @Test
-    void whatNettyRefusesIsRefused(TestReporter reporter) {
-        long seed = Long.getLong("fuzz.seed", System.nanoTime());
-        reporter.publishEntry("fuzz.seed", String.valueOf(seed));
-        Random random = new Random(seed);
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Integer.getInteger("fuzz.seconds", 60));
-        while (System.nanoTime() - end < 0) {
+    void whatNettyRefusesIsRefused() {
+        StressRun run = StressRun.start(StressRun.Kind.PARSER, DEFAULT_ROUNDS);
+        Random random = new Random(run.seed());
+        for (int round = 0; run.continuesAfter(round); round++) {
             String request = mutate(random);
             ByteBuf input = Unpooled.copiedBuffer(request, ISO_8859_1);
             String body = parse(input);
             if (!body.equals(REFUSED)) {
                 String accepted = request.substring(0, input.readerIndex());
                 assertThat(parseWithNetty(accepted))
-                        .as("-Dfuzz.seed=%s, request: %s", seed, accepted)
+                        .as("-Dstress.parser=%d -Dstress.seed=%d, request: %s", round + 1, run.seed(), accepted)
                         .isEqualTo(body);
             }
         }

@@ -2,6 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.outrigger.testing.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,8 +14,6 @@ import java.net.SocketTimeoutException;
 /** Sends and reads raw bytes over a socket, without any HTTP logic. */
 public final class RawClient implements AutoCloseable {
 
-    private static final int TIMEOUT_MILLIS = 10_000;
-
     private final Socket socket;
 
     public RawClient(InetSocketAddress address, int receiveBufferBytes) {
@@ -22,9 +21,9 @@ public final class RawClient implements AutoCloseable {
             socket = new Socket();
             socket.setReceiveBufferSize(receiveBufferBytes);
             // Set before connecting, because setting an option fails after the server has closed the connection.
-            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.setSoTimeout(Timeouts.WAIT_MILLIS);
             socket.setTcpNoDelay(true);
-            socket.connect(address, TIMEOUT_MILLIS);
+            socket.connect(address, Timeouts.WAIT_MILLIS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -47,7 +46,7 @@ public final class RawClient implements AutoCloseable {
     public RawClient(Socket socket) {
         this.socket = socket;
         try {
-            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.setSoTimeout(Timeouts.WAIT_MILLIS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

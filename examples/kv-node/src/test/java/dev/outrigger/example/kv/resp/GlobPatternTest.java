@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import java.time.Duration;
+import dev.outrigger.testing.Timeouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,7 +55,7 @@ class GlobPatternTest {
     @Test
     void manyStarsDoNotExplode() {
         assertTimeoutPreemptively(
-                Duration.ofSeconds(5),
+                Timeouts.WAIT,
                 () -> assertThat(glob("a*".repeat(50) + "b", "a".repeat(10_000)))
                         .isFalse());
     }

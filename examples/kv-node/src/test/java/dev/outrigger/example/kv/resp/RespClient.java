@@ -2,6 +2,7 @@ package dev.outrigger.example.kv.resp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.outrigger.testing.Timeouts;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,14 +13,12 @@ import java.net.Socket;
 /** A client for exact bytes. Each character stands for one byte. */
 final class RespClient implements AutoCloseable {
 
-    private static final int TIMEOUT_MILLIS = 10_000;
-
     private final Socket socket = new Socket();
     private final InputStream in;
 
     RespClient(InetSocketAddress server) throws IOException {
-        socket.connect(server, TIMEOUT_MILLIS);
-        socket.setSoTimeout(TIMEOUT_MILLIS);
+        socket.connect(server, Timeouts.WAIT_MILLIS);
+        socket.setSoTimeout(Timeouts.WAIT_MILLIS);
         in = new BufferedInputStream(socket.getInputStream());
     }
 

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process during restores and checks the tables. */
+@Tag("integration")
 class TableKillTest {
 
     private static final TableName LOWER = new TableName("lower");
@@ -65,9 +67,7 @@ class TableKillTest {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            await("a restore")
-                    .atMost(Duration.ofSeconds(60))
-                    .until(() -> Files.readString(output).contains("restored 0") || !process.isAlive());
+            await("a restore").until(() -> Files.readString(output).contains("restored 0") || !process.isAlive());
             long until = System.nanoTime() + more.toNanos();
             await("some more").pollInterval(Duration.ofMillis(5)).until(() -> System.nanoTime() >= until);
             assertThat(process.isAlive()).as(Files.readString(output)).isTrue();

@@ -21,10 +21,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operations on keys in a cluster of three nodes. */
+@Tag("slow")
 class ClusterKeysTest {
 
     @TempDir
@@ -150,7 +152,7 @@ class ClusterKeysTest {
 
     @Test
     void everyNodeKnowsTheSameLeadersAndAllReplicas() {
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             for (int group = 0; group < 3; group++) {
                 int index = group;
                 List<DivisionView> views = cluster.nodes().stream()
@@ -177,7 +179,7 @@ class ClusterKeysTest {
         RaftEngine leader = cluster.leaderOf(group);
         leader.keys().set(bytes("x"), bytes("v"), SetCondition.ALWAYS);
 
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             DivisionView view = TestCluster.view(leader, group);
             assertThat(view.commitIndex()).isPositive();
             assertThat(view.appliedIndex()).isEqualTo(view.commitIndex());

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.kv.store.SetCondition;
 import dev.outrigger.example.kv.store.StoreException;
-import dev.outrigger.example.raft.StressRun;
+import dev.outrigger.testing.StressRun;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills nodes while others write. */
 @Tag("stress")
+@Tag("slow")
 class KilledMemberTest {
 
     private static final int WRITERS = 4;
@@ -43,7 +44,7 @@ class KilledMemberTest {
 
     @Test
     void noAcknowledgedWriteIsLostOrDoneTwiceWhenNodesAreKilled() throws Exception {
-        StressRun run = StressRun.start(2);
+        StressRun run = StressRun.start(StressRun.Kind.RAFT_KV, 2);
         List<MemberAddress> members =
                 List.of(TestCluster.address("n1"), TestCluster.address("n2"), TestCluster.address("n3"));
         start("n2", members);
@@ -79,9 +80,8 @@ class KilledMemberTest {
                 .shards(2)
                 .build())) {
             engine.start();
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> engine.divisions().stream()
-                            .allMatch(view -> view.leader().isPresent()));
+            await().until(() ->
+                    engine.divisions().stream().allMatch(view -> view.leader().isPresent()));
             List<String> lost = new ArrayList<>();
             for (String key : acknowledged) {
                 if (engine.keys().get(bytes(key)).isEmpty()) {
@@ -115,7 +115,7 @@ class KilledMemberTest {
 
     private static void awaitMore(Queue<String> acknowledged) {
         int now = acknowledged.size();
-        await().atMost(TestCluster.PATIENCE).until(() -> acknowledged.size() > now + 60);
+        await().until(() -> acknowledged.size() > now + 60);
     }
 
     private void start(String id, List<MemberAddress> members) throws IOException {
@@ -135,7 +135,7 @@ class KilledMemberTest {
                 .start();
         processes.put(id, process);
         BufferedReader output = process.inputReader();
-        await().atMost(TestCluster.PATIENCE).until(() -> "started".equals(output.readLine()));
+        await().until(() -> "started".equals(output.readLine()));
     }
 
     /** Kills a node with SIGKILL. */

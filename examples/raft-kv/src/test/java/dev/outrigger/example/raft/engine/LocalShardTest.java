@@ -16,10 +16,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checkpoints of a shard, and the replacement of its data by a restore. Most tests use the same cluster, each with a restore of its own. */
+@Tag("slow")
 class LocalShardTest {
 
     private static final GroupName SHARD = GroupName.ofShard(0);
@@ -74,11 +76,9 @@ class LocalShardTest {
         assertThat(keys.get(OLD)).isEmpty();
         assertThat(keys.get(NEW)).hasValue(bytes("restored"));
         assertThat(keys.get(bytes("{b}after"))).hasValue(bytes("2"));
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.nodes())
-                        .allSatisfy(engine -> assertThat(engine.shard(0).installedRestores())
-                                .first()
-                                .isEqualTo(restore)));
+        await().untilAsserted(() -> assertThat(cluster.nodes())
+                .allSatisfy(engine ->
+                        assertThat(engine.shard(0).installedRestores()).first().isEqualTo(restore)));
         assertThat(cluster.nodes())
                 .allSatisfy(engine ->
                         assertThat(engine.shard(1).installedRestores()).isEmpty());
@@ -101,9 +101,8 @@ class LocalShardTest {
                     IntStream.range(0, 120).mapToObj(i -> bytes("{b}" + i)).toList();
             TestCluster.setAll(keys, more, key -> bytes("v"));
 
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(() -> assertThat(List.of("n1", "n2", "n3"))
-                            .allSatisfy(id -> assertThat(staging(own, id)).doesNotExist()));
+            await().untilAsserted(() -> assertThat(List.of("n1", "n2", "n3"))
+                    .allSatisfy(id -> assertThat(staging(own, id)).doesNotExist()));
             assertThat(keys.get(NEW)).hasValue(bytes("restored"));
             assertThat(keys.countKeys(0)).isEqualTo(121);
         }
@@ -151,21 +150,17 @@ class LocalShardTest {
     void whereNothingIsStagedAnywhereTheShardWaitsUntilItIs() throws Exception {
         Thread installer = new Thread(() -> cluster.node("n1").shard(0).install(restore, LogPosition.NONE));
         installer.start();
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.nodes())
-                        .allSatisfy(engine -> assertThat(
-                                        TestCluster.view(engine, SHARD).state())
-                                .isEqualTo(DivisionState.REPAIRING)));
+        await().untilAsserted(() -> assertThat(cluster.nodes())
+                .allSatisfy(engine ->
+                        assertThat(TestCluster.view(engine, SHARD).state()).isEqualTo(DivisionState.REPAIRING)));
         assertThat(TestCluster.view(cluster.node("n2"), GroupName.ofShard(1)).state())
                 .isEqualTo(DivisionState.SERVING);
 
         stage(cluster.nodes());
 
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.nodes())
-                        .allSatisfy(engine -> assertThat(engine.shard(0).installedRestores())
-                                .first()
-                                .isEqualTo(restore)));
+        await().untilAsserted(() -> assertThat(cluster.nodes())
+                .allSatisfy(engine ->
+                        assertThat(engine.shard(0).installedRestores()).first().isEqualTo(restore)));
         installer.join();
         assertThat(cluster.node("n3").keys().get(NEW)).hasValue(bytes("restored"));
     }
@@ -181,8 +176,7 @@ class LocalShardTest {
             }
         });
         installer.start();
-        await().atMost(TestCluster.PATIENCE)
-                .until(() -> TestCluster.view(own.node("n2"), SHARD).state() == DivisionState.REPAIRING);
+        await().until(() -> TestCluster.view(own.node("n2"), SHARD).state() == DivisionState.REPAIRING);
         installer.join();
 
         own.close();
@@ -204,7 +198,7 @@ class LocalShardTest {
     }
 
     private void awaitHealed(RaftEngine bare) throws IOException {
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(bare.shard(0).installedRestores()).first().isEqualTo(restore);
             assertThat(TestCluster.view(bare, SHARD).state()).isEqualTo(DivisionState.SERVING);
         });

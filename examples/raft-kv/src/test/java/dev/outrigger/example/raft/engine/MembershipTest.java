@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that join, leave, or are declared down. */
+@Tag("slow")
 class MembershipTest {
 
     @TempDir
@@ -60,9 +62,8 @@ class MembershipTest {
 
             cluster.node("n1").membership().transferLeadership();
 
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(() -> assertThat(joined.divisions())
-                            .allSatisfy(view -> assertThat(view.role()).isEqualTo(DivisionRole.LEADER)));
+            await().untilAsserted(() -> assertThat(joined.divisions())
+                    .allSatisfy(view -> assertThat(view.role()).isEqualTo(DivisionRole.LEADER)));
             cluster.node("n1").keys().set(bytes("k"), bytes("v"), SetCondition.ALWAYS);
             assertThat(joined.keys().get(bytes("k"))).hasValue(bytes("v"));
         }
@@ -81,7 +82,7 @@ class MembershipTest {
             cluster.stop(id);
 
             cluster.awaitLeaders();
-            await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 for (RaftEngine engine : cluster.nodes()) {
                     assertThat(engine.membership().members())
                             .extracting(member -> member.address().id())
@@ -114,11 +115,9 @@ class MembershipTest {
             cluster.node("n1").membership().down("n3");
 
             awaitMember(cluster, "n3", MemberState.DOWN, 0);
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(() -> assertThat(cluster.nodes())
-                            .allSatisfy(engine -> assertThat(engine.divisions())
-                                    .allSatisfy(
-                                            view -> assertThat(view.replicas()).hasSize(2))));
+            await().untilAsserted(() -> assertThat(cluster.nodes())
+                    .allSatisfy(engine -> assertThat(engine.divisions())
+                            .allSatisfy(view -> assertThat(view.replicas()).hasSize(2))));
             cluster.node("n2").keys().set(bytes("k"), bytes("v"), SetCondition.ALWAYS);
             cluster.join(cluster.founder("n3"));
             awaitMember(cluster, "n3", MemberState.UP, 3);
@@ -167,8 +166,7 @@ class MembershipTest {
         try (RaftEngine engine = new RaftEngine(
                 RaftEngineSettings.builder(before, List.of(before), directory).build())) {
             engine.start();
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> engine.membership().members().size() == 1);
+            await().until(() -> engine.membership().members().size() == 1);
             engine.keys().set(bytes("k"), bytes("v"), SetCondition.ALWAYS);
         }
         MemberAddress moved = TestCluster.address("n1");
@@ -185,8 +183,7 @@ class MembershipTest {
         try (RaftEngine engine = new RaftEngine(
                 RaftEngineSettings.builder(self, List.of(self), directory).build())) {
             engine.start();
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> engine.membership().members().size() == 1);
+            await().until(() -> engine.membership().members().size() == 1);
 
             assertThatThrownBy(() -> engine.membership().leave())
                     .isInstanceOfSatisfying(
@@ -215,19 +212,18 @@ class MembershipTest {
 
             cluster.stop(leader.membership().self());
 
-            await().atMost(TestCluster.PATIENCE).until(() -> told.get() > 0);
+            await().until(() -> told.get() > 0);
         }
     }
 
     private static void awaitMember(TestCluster cluster, String id, MemberState state, int groups) {
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.nodes())
-                        .allSatisfy(engine -> assertThat(engine.membership().members())
-                                .filteredOn(member -> member.address().id().equals(id))
-                                .singleElement()
-                                .satisfies(member -> {
-                                    assertThat(member.state()).isEqualTo(state);
-                                    assertThat(member.groups()).isEqualTo(groups);
-                                })));
+        await().untilAsserted(() -> assertThat(cluster.nodes())
+                .allSatisfy(engine -> assertThat(engine.membership().members())
+                        .filteredOn(member -> member.address().id().equals(id))
+                        .singleElement()
+                        .satisfies(member -> {
+                            assertThat(member.state()).isEqualTo(state);
+                            assertThat(member.groups()).isEqualTo(groups);
+                        })));
     }
 }

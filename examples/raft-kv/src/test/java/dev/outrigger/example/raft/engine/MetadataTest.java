@@ -14,10 +14,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Registers in a cluster of three nodes. */
+@Tag("slow")
 class MetadataTest {
 
     @TempDir
@@ -76,9 +78,8 @@ class MetadataTest {
         assertThat(cluster.node("n1").metadata().list("c/"))
                 .extracting(Register::key)
                 .containsExactly("c/1", "c/10", "c/2");
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.node("n2").metadata().listLocal("c/"))
-                        .hasSize(3));
+        await().untilAsserted(() ->
+                assertThat(cluster.node("n2").metadata().listLocal("c/")).hasSize(3));
     }
 
     @Test
@@ -103,7 +104,7 @@ class MetadataTest {
 
     @Test
     void everyFounderEntersItself() {
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             for (RaftEngine engine : cluster.nodes()) {
                 List<MemberView> members = engine.membership().members();
                 assertThat(members).extracting(member -> member.address().id()).containsExactly("n1", "n2", "n3");

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that stop and restart. */
+@Tag("slow")
 class RestartTest {
 
     private static final GroupName SHARD = GroupName.ofShard(0);
@@ -123,9 +125,8 @@ class RestartTest {
                     .isInstanceOfSatisfying(
                             StoreException.class,
                             e -> assertThat(e.reason()).isIn(Reason.SHARD_UNAVAILABLE, Reason.UNCERTAIN));
-            await().atMost(TestCluster.PATIENCE)
-                    .until(() -> cluster.node("n1").divisions().stream()
-                            .noneMatch(view -> view.leader().isPresent()));
+            await().until(() -> cluster.node("n1").divisions().stream()
+                    .noneMatch(view -> view.leader().isPresent()));
             assertThatThrownBy(() -> keys.get(bytes("k")))
                     .isInstanceOfSatisfying(
                             StoreException.class, e -> assertThat(e.reason()).isEqualTo(Reason.SHARD_UNAVAILABLE));
@@ -144,10 +145,9 @@ class RestartTest {
         cluster.close();
         cluster.close();
 
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-                        .extracting(Thread::getName)
-                        .noneMatch(name -> name.startsWith("outrigger-raft") || name.matches("n[123][@-].*")));
+        await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                .extracting(Thread::getName)
+                .noneMatch(name -> name.startsWith("outrigger-raft") || name.matches("n[123][@-].*")));
     }
 
     private static List<byte[]> names(String prefix, int count) {
@@ -156,7 +156,7 @@ class RestartTest {
 
     /** Waits until a replica has applied what the other has committed. */
     private static void awaitEqual(TestCluster cluster, RaftEngine known, RaftEngine back) {
-        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             cluster.awaitLeaders();
             for (GroupName group : List.of(GroupName.METADATA, SHARD, GroupName.ofShard(1))) {
                 DivisionView view = TestCluster.view(back, group);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.kv.store.SetCondition;
-import dev.outrigger.example.raft.FreePorts;
+import dev.outrigger.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -20,8 +20,6 @@ import java.util.stream.Stream;
 
 /** A cluster of engines in this process. */
 final class TestCluster implements AutoCloseable {
-
-    static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final int WRITERS = 16;
 
@@ -88,18 +86,16 @@ final class TestCluster implements AutoCloseable {
 
     /** Waits until all running nodes know a leader for each group. */
     void awaitLeaders() {
-        await().atMost(PATIENCE)
-                .until(() -> nodes().stream()
-                        .flatMap(engine -> engine.divisions().stream())
-                        .allMatch(division ->
-                                division.leader().filter(engines::containsKey).isPresent()));
+        await().until(() -> nodes().stream()
+                .flatMap(engine -> engine.divisions().stream())
+                .allMatch(division ->
+                        division.leader().filter(engines::containsKey).isPresent()));
     }
 
     /** Returns the leader of a group, once it knows that it is. */
     RaftEngine leaderOf(GroupName group) {
         awaitLeaders();
         return await().pollDelay(Duration.ZERO)
-                .atMost(PATIENCE)
                 .until(
                         () -> view(nodes().get(0), group).leader().map(engines::get),
                         leader -> leader.filter(engine -> view(engine, group).role() == DivisionRole.LEADER)

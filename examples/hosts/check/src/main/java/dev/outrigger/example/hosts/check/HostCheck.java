@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.lang.ref.WeakReference;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -20,7 +19,6 @@ public final class HostCheck {
     private static final int ROUNDS = 20;
     private static final int WARM_ROUNDS = 2;
     private static final long HEAP_TOLERANCE_BYTES = 1024 * 1024;
-    private static final Duration GRACE = Duration.ofSeconds(5);
 
     private HostCheck() {}
 
@@ -48,7 +46,7 @@ public final class HostCheck {
         // last class loader.
         runOnce(program, host, address -> RouteCheck.check(address, metric));
         long allowed = heap + HEAP_TOLERANCE_BYTES;
-        await().atMost(GRACE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(ProcessState.heapAfterCollection()).as("heap").isLessThanOrEqualTo(allowed);
             assertThat(loaders).as("class loaders").allMatch(loader -> loader.refersTo(null));
             assertThat(ProcessState.sidecarThreads()).as("threads").isEmpty();

@@ -1,4 +1,4 @@
-package dev.outrigger.example.kv;
+package dev.outrigger.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads the statistics socket of HAProxy. */
-final class HaproxyStats {
+public final class HaproxyStats {
 
     private HaproxyStats() {}
 
     /** Returns the statistics of one server by column name; empty if HAProxy does not know the server. */
-    static Map<String, String> server(Path socket, String proxy, String server) throws IOException {
+    public static Map<String, String> server(Path socket, String proxy, String server) throws IOException {
         List<String[]> rows =
                 show(socket).lines().map(line -> line.split(",", -1)).toList();
         String[] columns = rows.get(0);

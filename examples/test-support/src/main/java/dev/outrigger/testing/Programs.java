@@ -1,4 +1,4 @@
-package dev.outrigger.example.kv;
+package dev.outrigger.testing;
 
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Finds the external programs that take part in tests. Without the program a test is skipped, or fails if the environment variable {@code
  * REQUIRE_TEST_CLIENTS} is {@code true}.
  */
-final class Programs {
+public final class Programs {
 
     /** Debian installs servers in directories that are not in the path of every user. */
     private static final List<String> MORE_PLACES = List.of("/usr/sbin", "/usr/local/sbin", "/sbin");
@@ -22,12 +22,12 @@ final class Programs {
     private Programs() {}
 
     /** Returns the path of a program. */
-    static String path(String name) {
+    public static String path(String name) {
         return need(name, find(name));
     }
 
     /** Returns the path of a Python with the package {@code prometheus_client}. */
-    static String pythonWithPrometheusClient() {
+    public static String pythonWithPrometheusClient() {
         Optional<String> python = Stream.of("/usr/bin/python3", "python3")
                 .filter(Programs::hasPrometheusClient)
                 .findFirst();
@@ -47,7 +47,9 @@ final class Programs {
         if (name.startsWith("/")) {
             return Optional.of(name).filter(path -> Files.isExecutable(Path.of(path)));
         }
-        return Stream.concat(Stream.of(System.getenv("PATH").split(File.pathSeparator)), MORE_PLACES.stream())
+        return Stream.concat(
+                        Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)),
+                        MORE_PLACES.stream())
                 .map(place -> Path.of(place, name))
                 .filter(Files::isExecutable)
                 .map(Path::toString)

@@ -1,4 +1,4 @@
-package dev.outrigger.example.kv;
+package dev.outrigger.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,13 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /** An external program, which ends with the test. */
-final class Running implements AutoCloseable {
-
-    private static final int PATIENCE_SECONDS = 60;
+public final class Running implements AutoCloseable {
 
     private final Process process;
     private final Path output;
@@ -25,10 +24,10 @@ final class Running implements AutoCloseable {
     }
 
     /** The exit code and the output of a program. */
-    record Outcome(int code, String output) {}
+    public record Outcome(int code, String output) {}
 
     /** Starts a program and writes its output to a file in a directory. */
-    static Running start(Path directory, String name, List<String> command) {
+    public static Running start(Path directory, String name, List<String> command) {
         Path output = directory.resolve(name + ".out");
         try {
             Process process = new ProcessBuilder(command)
@@ -43,7 +42,7 @@ final class Running implements AutoCloseable {
     }
 
     /** Runs a program and waits until it ends. */
-    static Outcome toEnd(List<String> command, String input) {
+    public static Outcome toEnd(List<String> command, String input) {
         try {
             Path output = Files.createTempFile("client", ".out");
             Process process = new ProcessBuilder(command)
@@ -53,7 +52,7 @@ final class Running implements AutoCloseable {
             try {
                 process.getOutputStream().write(input.getBytes(UTF_8));
                 process.getOutputStream().close();
-                if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                if (!process.waitFor(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)) {
                     throw new IllegalStateException("does not end: " + command);
                 }
                 return new Outcome(process.exitValue(), Files.readString(output));
@@ -70,7 +69,7 @@ final class Running implements AutoCloseable {
     }
 
     /** Returns the output so far. */
-    String output() {
+    public String output() {
         try {
             return Files.readString(output);
         } catch (IOException e) {
@@ -78,18 +77,28 @@ final class Running implements AutoCloseable {
         }
     }
 
-    boolean isAlive() {
+    /** Returns the exit code, or an empty optional while the program runs. */
+    public OptionalInt end() {
+        return process.isAlive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
+    }
+
+    public boolean isAlive() {
         return process.isAlive();
     }
 
     /** Sends a signal, such as {@code STOP}. */
-    void signal(String name) {
+    public void signal(String name) {
         toEnd(List.of("kill", "-" + name, String.valueOf(process.pid())), "");
     }
 
     /** Sends SIGTERM to the program. */
-    void terminate() {
+    public void terminate() {
         process.destroy();
+    }
+
+    /** Sends SIGKILL to the program, and waits until it has ended. */
+    public void kill() {
+        process.destroyForcibly().onExit().join();
     }
 
     /**
@@ -97,7 +106,7 @@ final class Running implements AutoCloseable {
      *
      * @throws IllegalStateException if the program has ended by itself
      */
-    void killAfter(Duration time) {
+    public void killAfter(Duration time) {
         try {
             if (process.waitFor(time.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new IllegalStateException("ended by itself, with " + process.exitValue() + ":\n" + output());
@@ -110,10 +119,8 @@ final class Running implements AutoCloseable {
     }
 
     /** Waits until the program has ended, and returns its exit code. */
-    int awaitEnd() {
-        Awaitility.await("the end of the program")
-                .atMost(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .until(() -> !isAlive());
+    public int awaitEnd() {
+        Awaitility.await("the end of the program").until(() -> !isAlive());
         return process.exitValue();
     }
 

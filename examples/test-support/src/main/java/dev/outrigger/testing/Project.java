@@ -1,0 +1,20 @@
+package dev.outrigger.testing;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Finds the files of the project from the directory of any module. */
+public final class Project {
+
+    private Project() {}
+
+    /** Resolves a path against the root of the project. */
+    public static Path file(String path) {
+        for (Path directory = Path.of("").toAbsolutePath(); directory != null; directory = directory.getParent()) {
+            if (Files.isDirectory(directory.resolve(".mvn"))) {
+                return directory.resolve(path);
+            }
+        }
+        throw new IllegalStateException("working directory: outside of the project (expected: that of a module)");
+    }
+}
