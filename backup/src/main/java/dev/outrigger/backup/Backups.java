@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.jobs.DroppedTableService;
 import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.jobs.JobResponse;
 import dev.outrigger.backup.internal.jobs.JobStores;
+import dev.outrigger.backup.internal.jobs.LegacyDamage;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.RestoreGate;
@@ -117,7 +118,7 @@ public final class Backups implements Extension, AutoCloseable {
 
     Backups(BackupsBuilder settings, JobStores jobStores) {
         this.jobStores = jobStores;
-        this.stateCheck = new StateDirectoryCheck(settings.stateDirectory, () -> {
+        this.stateCheck = new StateDirectoryCheck(settings.stateDirectory, jobStores.plans()::unreadable, () -> {
             if (started && !scheduled) {
                 schedule();
             }
@@ -137,9 +138,9 @@ public final class Backups implements Extension, AutoCloseable {
                 settings.membership()
                         .map(cluster -> new BackupScheduler.ClusterSchedule(
                                 jobStores.plans(), cluster.placement().self().value())));
-        StoreAccess storeAccess =
-                new StoreAccess(settings.opener.orElse(stores::open), settings.nodeId, settings.unconditionalAllowed);
         BackupContext backupContext = backupContext(settings);
+        LegacyDamage legacyDamage = new LegacyDamage(settings.opener.orElse(stores::open), backupContext);
+        StoreAccess storeAccess = new StoreAccess(legacyDamage, settings.nodeId, settings.unconditionalAllowed);
         RestoreContext restoreContext =
                 restoreContext(settings, jobStores, new DamageReporter(backupContext, storeAccess, metrics.damage()));
         RestoreProtection protection = new RestoreProtection(backupContext, storeAccess);
@@ -167,6 +168,7 @@ public final class Backups implements Extension, AutoCloseable {
                         restoreContext, cluster.map(ClusterBackups::ledShards).orElse((table, shard) -> true)));
         scheduler.connect(queue, backups);
         metrics.readHistory(queue);
+        legacyDamage.readHistory(queue);
         restores.closeGate();
     }
 

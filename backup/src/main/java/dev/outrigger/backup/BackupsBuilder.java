@@ -7,16 +7,8 @@ import dev.outrigger.backup.internal.archive.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.cluster.ClusterBackups;
 import dev.outrigger.backup.internal.cluster.PeerClient;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;
-import dev.outrigger.backup.internal.cluster.ShardTask;
-import dev.outrigger.backup.internal.jobs.BackupScheduler;
-import dev.outrigger.backup.internal.jobs.BackupTask;
-import dev.outrigger.backup.internal.jobs.DroppedTableService;
-import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.jobs.JobStores;
-import dev.outrigger.backup.internal.jobs.RehearsalTask;
-import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
-import dev.outrigger.backup.internal.jobs.VerifyTask;
 import dev.outrigger.backup.internal.maintenance.BackupPolicies;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
@@ -47,7 +39,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
@@ -60,18 +51,6 @@ public final class BackupsBuilder {
 
     /** The same rule as for the node id of a sidecar. */
     private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
-
-    private static final Set<String> RESERVED_TASK_TYPES = Set.of(
-            BackupTask.TYPE,
-            RestoreTask.TYPE,
-            VerifyTask.TYPE,
-            VerifyTask.TYPE_OF_ALL,
-            RehearsalTask.TYPE,
-            GcTask.TYPE,
-            DroppedTableService.TYPE,
-            BackupScheduler.TYPE,
-            ShardTask.TYPE,
-            ShardTask.REHEARSAL_TYPE);
 
     /** More threads than cores compete for the CPU and its caches. */
     private static final int MAX_DEFAULT_PARALLEL_SHARDS = 4;
@@ -118,9 +97,6 @@ public final class BackupsBuilder {
         this.target = requireNonNull(target, "target");
         this.stateDirectory = requireNonNull(state, "state");
     }
-
-    /** A task type of the host. */
-    record HostTask(TaskOptions options, TaskHandler handler) {}
 
     /**
      * Allows backups at a location and below it. At least one root is required.
@@ -292,7 +268,7 @@ public final class BackupsBuilder {
     public BackupsBuilder task(String type, TaskOptions options, TaskHandler handler) {
         HostTask task = new HostTask(requireNonNull(options, "options"), requireNonNull(handler, "handler"));
         String name = TaskRequest.of(type, "").type(); // validates the type
-        if (RESERVED_TASK_TYPES.contains(name) || hostTasks.putIfAbsent(name, task) != null) {
+        if (HostTask.RESERVED_TYPES.contains(name) || hostTasks.putIfAbsent(name, task) != null) {
             throw new IllegalArgumentException("task type: '" + type + "' (expected: one that is not in use)");
         }
         return this;
@@ -339,6 +315,37 @@ public final class BackupsBuilder {
     public BackupsBuilder clock(InstantSource newClock) {
         clock = requireNonNull(newClock, "clock");
         return this;
+    }
+
+    /**
+     * Sets how to reach S3.
+     *
+     * @deprecated use {@link #s3(S3Settings)}
+     */
+    @Deprecated
+    public BackupsBuilder s3(dev.outrigger.backup.location.S3Settings settings) {
+        return s3(settings.toSpi());
+    }
+
+    /**
+     * Adds a policy.
+     *
+     * @deprecated use {@link #policy}
+     */
+    @Deprecated
+    public BackupsBuilder keep(KeepRule rule) {
+        return policy(rule.policy);
+    }
+
+    /**
+     * Makes this node a member of a cluster. Its {@link #writer(String) writer} is the name of the product, unless one is set.
+     *
+     * @deprecated use {@link #cluster(ShardPlacement, PeerAccess)}
+     */
+    @Deprecated
+    public BackupsBuilder cluster(ShardPlacement newPlacement, dev.outrigger.backup.peer.PeerAccess newPeers) {
+        writer = writer.or(() -> Optional.of(new WriterName(product.name())));
+        return cluster(newPlacement, newPeers.toSpi());
     }
 
     /**

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PeerAccess;
+import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.task.TaskId;
@@ -81,7 +82,9 @@ class BackupsBuilderTest {
         assertThatNullPointerException()
                 .isThrownBy(() -> builder().policy(null))
                 .withMessage("policy");
-        assertThatNullPointerException().isThrownBy(() -> builder().s3(null)).withMessage("settings");
+        assertThatNullPointerException()
+                .isThrownBy(() -> builder().s3((S3Settings) null))
+                .withMessage("settings");
     }
 
     @ParameterizedTest

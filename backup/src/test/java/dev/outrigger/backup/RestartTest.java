@@ -6,12 +6,15 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.PlanStore.StoredPlan;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.HealthStatus;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;
@@ -59,10 +62,25 @@ class RestartTest {
         node.store().setHook(StoreHooks.failing(Operation.READ, ".tar.zst"));
         String job = jobIdOf(node.post("/restore", backupRequest("b1", "\"table_names\":[\"users\"]")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(job).string("state").equals("pending")
                         && node.job(job).optionalString("last_error").isPresent());
         return job;
+    }
+
+    @Test
+    void aPlanInTheStoreOfTheHostThatCannotBeReadFailsACheck() throws Exception {
+        RestoreId restore = new RestoreId("from-a-newer-version");
+        node.plans.write(restore, PlanStore.ABSENT, "{}".getBytes(UTF_8));
+        node.restart();
+
+        HealthResult result = node.sidecar.checks.get("backup-state").check();
+        assertThat(result.status()).isEqualTo(HealthStatus.UNHEALTHY);
+        assertThat(result.toString()).contains("from-a-newer-version in the plan store of the host");
+
+        node.plans.remove(restore);
+        node.restart();
+
+        assertThat(node.sidecar.checks.get("backup-state").check().status()).isEqualTo(HealthStatus.HEALTHY);
     }
 
     @Test
@@ -96,7 +114,7 @@ class RestartTest {
     @Test
     void theGateOpensAfterTheLastFailedAttempt() throws Exception {
         String job = waitingRestore();
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
+        Awaitility.await().until(() -> {
             node.advance(Duration.ofMinutes(10));
             return node.job(job).string("state").equals("failed");
         });
@@ -143,7 +161,6 @@ class RestartTest {
         });
         String job = jobIdOf(node.post("/restore", backupRequest("b1", "\"table_names\":[\"users\"]")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(job).optionalString("last_error").isPresent());
         assertThat(node.job(job).string("state")).isEqualTo("pending");
         assertThat(gateIsOpen()).isFalse();
@@ -160,7 +177,6 @@ class RestartTest {
         String job = jobIdOf(node.post(
                 "/restore", backupRequest("b1", "\"table_names\":[\"users\"],\"restore_mode\":\"overwrite\"")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(job).optionalString("last_error").isPresent());
         assertThat(gateIsOpen()).isTrue();
     }
@@ -180,15 +196,12 @@ class RestartTest {
         node.store().setHook(StoreHooks.NONE);
         node.start();
 
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node.tables.contents(USERS).isPresent());
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> node.plans.list().isEmpty());
+        Awaitility.await().until(() -> node.tables.contents(USERS).isPresent());
+        Awaitility.await().until(() -> node.plans.list().isEmpty());
         node.advance(Duration.ofMinutes(1));
         node.await(orphan, "failed");
-        assertThat(node.job(orphan).string("last_error")).isEqualTo("the plan of this restore is gone");
+        assertThat(node.job(orphan).string("last_error"))
+                .isEqualTo("the plan of this restore is gone, or cannot be read; request the restore again");
     }
 
     @Test
@@ -204,7 +217,6 @@ class RestartTest {
         });
         String job = jobIdOf(node.post("/restore", backupRequest("b1", "\"table_names\":[\"users\"]")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(job).optionalString("last_error").isPresent());
         node.plans.setListener(StepListener.NONE);
         node.advance(Duration.ofMinutes(1));
@@ -277,7 +289,6 @@ class RestartTest {
         node.store().setHook(StoreHooks.failing(Operation.PUT_IF_ABSENT, "b2-cluster-metadata.json"));
         String job = jobIdOf(node.post("/backup?wait=0", backupRequest("b2")));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> node.job(job).optionalString("last_error").isPresent());
         node.store().setHook(StoreHooks.failingAlways());
         node.post("/jobs/" + job + "/cancel", "");
@@ -287,9 +298,7 @@ class RestartTest {
         node.jobs("gc").forEach(gc -> node.post("/jobs/" + gc.string("id") + "/cancel", ""));
         node.restart();
 
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> !node.stored("b2").isLocked());
+        Awaitility.await().until(() -> !node.stored("b2").isLocked());
     }
 
     @Test
@@ -309,7 +318,7 @@ class RestartTest {
 
         node.restart();
 
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> trials.get() == 1);
+        Awaitility.await().until(() -> trials.get() == 1);
     }
 
     @Test
@@ -328,7 +337,6 @@ class RestartTest {
         for (int start = 0; start < 3; start++) {
             node.restart();
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
                     .until(() -> node.jobs("gc").stream()
                             .anyMatch(gc -> gc.optionalString("last_error").isPresent()));
         }
@@ -342,7 +350,6 @@ class RestartTest {
     void noThreadIsLeftAfterClose() throws Exception {
         node.close();
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> Thread.getAllStackTraces().keySet().stream()
                         .noneMatch(thread -> thread.getName().startsWith("outrigger-")));
         node.close();

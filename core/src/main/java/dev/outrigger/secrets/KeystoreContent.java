@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * The secrets of a keystore, and the bytes of its file. Immutable: each change creates another content.
  *
  * <p>The file is this JSON document, encrypted as {@link KeystoreKey} describes:
- * {@code {"secrets":[{"key":"s3.access_key","created_at":"…","updated_at":"…","value":"…"}]}}.
+ * {@code {"secrets":[{"key":"s3.access_key","created_at":"…","updated_at":"…","value":"…"}]}}. A {@link LegacyKeystore} is read too, and gets
+ * this layout at its first change.
  *
  * @param secrets sorted by name; never changed
  * @param bytes the content of the file; never changed
@@ -55,6 +56,9 @@ record KeystoreContent(KeystoreKey key, NavigableMap<SecretKey, StoredSecret> se
     static KeystoreContent decode(Path file, byte[] bytes, KeystorePassword password, Optional<KeystoreKey> known) {
         KeystoreKey key = known.filter(candidate -> candidate.hasHeaderOf(bytes))
                 .orElseGet(() -> KeystoreKey.ofFile(file, bytes, password));
+        if (LegacyKeystore.matches(key, bytes)) {
+            return new KeystoreContent(key, LegacyKeystore.secrets(file, key, bytes), bytes);
+        }
         byte[] document = key.decrypt(bytes)
                 .orElseThrow(() -> new SecretStoreException(
                         Reason.WRONG_PASSWORD, file, "wrong password, or the file was changed without it"));

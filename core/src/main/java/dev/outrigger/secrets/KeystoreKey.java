@@ -45,6 +45,11 @@ final class KeystoreKey {
     private static final int MIN_BYTES = CIPHERTEXT_AT + TAG_BITS / Byte.SIZE;
     private static final int KEY_BITS = 256;
 
+    static final int HEADER_BYTES = NONCE_AT;
+
+    /** The length of nonce and tag. */
+    static final int OVERHEAD_BYTES = MIN_BYTES - HEADER_BYTES;
+
     private final byte[] header;
     private final SecretKeySpec key;
     private final SecureRandom random = new SecureRandom();
@@ -116,7 +121,7 @@ final class KeystoreKey {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         try {
-            byte[] ciphertext = cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(content);
+            byte[] ciphertext = cipher(Cipher.ENCRYPT_MODE, nonce, header).doFinal(content);
             ByteBuffer encrypted = ByteBuffer.allocate(CIPHERTEXT_AT + ciphertext.length);
             return encrypted.put(header).put(nonce).put(ciphertext).array();
         } catch (GeneralSecurityException e) {
@@ -128,9 +133,17 @@ final class KeystoreKey {
 
     /** Returns the content. Empty if it was encrypted with another key, or has been changed. */
     Optional<byte[]> decrypt(byte[] encrypted) {
+        return decrypt(Arrays.copyOfRange(encrypted, NONCE_AT, encrypted.length), header);
+    }
+
+    /** Does the same for nonce, ciphertext and tag without a header, and with other associated data. */
+    Optional<byte[]> decrypt(byte[] message, byte[] associatedData) {
+        if (message.length < OVERHEAD_BYTES) {
+            return Optional.empty();
+        }
         try {
-            Cipher cipher = cipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(encrypted, NONCE_AT, CIPHERTEXT_AT));
-            return Optional.of(cipher.doFinal(encrypted, CIPHERTEXT_AT, encrypted.length - CIPHERTEXT_AT));
+            Cipher cipher = cipher(Cipher.DECRYPT_MODE, Arrays.copyOf(message, NONCE_BYTES), associatedData);
+            return Optional.of(cipher.doFinal(message, NONCE_BYTES, message.length - NONCE_BYTES));
         } catch (AEADBadTagException e) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
@@ -138,10 +151,10 @@ final class KeystoreKey {
         }
     }
 
-    private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {
+    private Cipher cipher(int mode, byte[] nonce, byte[] associatedData) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
-        cipher.updateAAD(header);
+        cipher.updateAAD(associatedData);
         return cipher;
     }
 

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -49,6 +51,7 @@ public final class DocumentStore<D> implements AutoCloseable {
     private boolean closed;
 
     private final AtomicLong unreadable = new AtomicLong();
+    private final Set<Path> unreadableFiles = ConcurrentHashMap.newKeySet();
 
     private DocumentStore(Path directory, Format<D> format, LockFile lock) {
         this.directory = directory;
@@ -111,6 +114,8 @@ public final class DocumentStore<D> implements AutoCloseable {
                 String name = file.getFileName().toString();
                 if (name.endsWith(format.suffix + TEMPORARY_SUFFIX)) {
                     Files.deleteIfExists(file); // The process ended before the rename.
+                } else if (name.endsWith(format.suffix + UNREADABLE_SUFFIX)) {
+                    unreadableFiles.add(file);
                 } else if (name.endsWith(format.suffix)) {
                     read(file, name.substring(0, name.length() - format.suffix.length()));
                 }
@@ -125,6 +130,7 @@ public final class DocumentStore<D> implements AutoCloseable {
         } catch (IOException e) {
             // The disk may have failed, not the document: the next start tries again.
             unreadable.incrementAndGet();
+            unreadableFiles.add(file);
             LOG.error("{}: {} cannot be read; the file is not changed", format.name, file.getFileName(), e);
             return;
         }
@@ -134,6 +140,7 @@ public final class DocumentStore<D> implements AutoCloseable {
             unreadable.incrementAndGet();
             Path quarantined = file.resolveSibling(file.getFileName() + UNREADABLE_SUFFIX);
             Files.move(file, quarantined, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            unreadableFiles.add(quarantined);
             LOG.error(
                     "{}: {} is damaged, renamed to {}: {}", format.name, id, quarantined.getFileName(), e.getMessage());
         }
@@ -142,6 +149,16 @@ public final class DocumentStore<D> implements AutoCloseable {
     /** Returns how many documents could not be read when the store was opened. */
     public long unreadable() {
         return unreadable.get();
+    }
+
+    /** Returns the file that a document is stored in. */
+    public Path file(String id) {
+        return directory.resolve(id + format.suffix);
+    }
+
+    /** Returns the files of documents that could not be read, by this process or an earlier one, and that nobody has removed since. */
+    public List<Path> unreadableFiles() {
+        return unreadableFiles.stream().filter(Files::exists).sorted().toList();
     }
 
     /** Returns all documents, in no particular order. */
@@ -201,10 +218,6 @@ public final class DocumentStore<D> implements AutoCloseable {
             documents.remove(id);
             DurableFile.forceDirectory(directory);
         }
-    }
-
-    private Path file(String id) {
-        return directory.resolve(id + format.suffix);
     }
 
     private void requireOpen() throws IOException {

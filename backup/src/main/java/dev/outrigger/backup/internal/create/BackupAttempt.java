@@ -196,6 +196,10 @@ public final class BackupAttempt {
         Optional<BackupLock> lock = ownLock();
         if (lock.isPresent()) {
             lock.get().release(decided);
+        } else {
+            // Another process has ended the backup while this one was paused. No lock lists what this one has written
+            // since.
+            snapshots.writtenObjects().removeUnused(store, decided);
         }
         if (decided.token().equals(request.token()) && decided.status().isBackup()) {
             return new BackupOutcome(request.id(), inRequestedOrder(decided.tables()));

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.create;
 
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.transfer.ObjectLookup;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
@@ -9,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The files that an attempt has written, with their versions at that time. Safe for use by many threads. */
 public final class WrittenObjects {
@@ -48,6 +52,16 @@ public final class WrittenObjects {
     /** Removes files from this list, because they are deleted. */
     synchronized void forget(Collection<ObjectName> names) {
         objects.removeIf(file -> names.contains(file.name()));
+    }
+
+    /** Removes the files that the manifest or tombstone of their backup does not name, if they still are what was written. */
+    void removeUnused(ObjectStore store, Manifest decided) throws IOException {
+        Set<ObjectName> used = decided.files().map(BackupFile::name).collect(Collectors.toSet());
+        for (StoredObject file : snapshot()) {
+            if (!used.contains(file.name()) && store.stat(file.name()).equals(Optional.of(file))) {
+                store.delete(file.name());
+            }
+        }
     }
 
     private synchronized List<StoredObject> snapshot() {

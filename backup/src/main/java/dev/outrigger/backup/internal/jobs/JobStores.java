@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.restore.FilePlanStore;
+import dev.outrigger.backup.internal.restore.MonitoredPlanStore;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.task.internal.FileTaskStore;
 import dev.outrigger.task.internal.TaskStore;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param tasks stores the task records
  * @param plans stores the plans, in files or in a store of the host, which is not closed
  */
-public record JobStores(TaskStore tasks, PlanStore plans) implements AutoCloseable {
+public record JobStores(TaskStore tasks, MonitoredPlanStore plans) implements AutoCloseable {
 
     /**
      * Opens the stores below a directory. Only one process can have them open.
@@ -26,8 +27,8 @@ public record JobStores(TaskStore tasks, PlanStore plans) implements AutoCloseab
     public static JobStores open(Path state, Optional<PlanStore> hostPlans) throws IOException {
         TaskStore tasks = openTasks(state.resolve("tasks"));
         try {
-            return new JobStores(
-                    tasks, hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve("plans")));
+            PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve("plans"));
+            return new JobStores(tasks, new MonitoredPlanStore(plans));
         } catch (IOException | RuntimeException e) {
             tasks.close();
             throw e;
@@ -46,8 +47,6 @@ public record JobStores(TaskStore tasks, PlanStore plans) implements AutoCloseab
     @Override
     public void close() {
         tasks.close();
-        if (plans instanceof FilePlanStore files) {
-            files.close();
-        }
+        plans.close();
     }
 }

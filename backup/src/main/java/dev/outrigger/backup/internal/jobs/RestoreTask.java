@@ -182,7 +182,8 @@ public final class RestoreTask implements TaskHandler {
     public static TaskResult savedResult(TaskContext context) throws TaskFailure {
         return result(SavedOutcome.of(context.task())
                 .document()
-                .orElseThrow(() -> TaskFailure.terminal("the plan of this restore is gone")));
+                .orElseThrow(() -> TaskFailure.terminal(
+                        "the plan of this restore is gone, or cannot be read; request the restore again")));
     }
 
     public static TaskResult result(String document) throws TaskFailure {

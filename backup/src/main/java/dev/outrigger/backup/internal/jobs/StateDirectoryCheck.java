@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * The check {@code backup-state}: writes a small file into the state directory, without which no backup or restore can start. Not critical,
- * since the node serves its data without it. Called by one thread at a time.
+ * The check {@code backup-state}: writes a small file into the state directory, without which no backup or restore can start, and names
+ * the plans of restores that cannot be read. Not critical, since the node serves its data all the same. Called by one thread at a time.
  */
 public final class StateDirectoryCheck implements HealthCheck {
 
@@ -23,13 +25,16 @@ public final class StateDirectoryCheck implements HealthCheck {
     private static final int PROBE_BYTES = 4096;
 
     private final Path directory;
+    private final Supplier<List<String>> unreadablePlans;
     private final Runnable writable;
 
     /**
      * @param directory the state directory
+     * @param unreadablePlans returns where they are
      * @param writable called each time that the directory can be written
      */
-    public StateDirectoryCheck(Path directory, Runnable writable) {
+    public StateDirectoryCheck(Path directory, Supplier<List<String>> unreadablePlans, Runnable writable) {
+        this.unreadablePlans = unreadablePlans;
         this.writable = writable;
         this.directory = directory.toAbsolutePath();
     }
@@ -48,7 +53,7 @@ public final class StateDirectoryCheck implements HealthCheck {
                 Files.deleteIfExists(probe);
             }
             writable.run();
-            return HealthResult.healthy();
+            return checkPlans();
         } catch (AccessDeniedException e) {
             return HealthResult.unhealthy("no backup or restore can start: permission denied in " + directory)
                     .withAction("Let the user of this process write to " + directory + " and all that is in it");
@@ -56,5 +61,17 @@ public final class StateDirectoryCheck implements HealthCheck {
             return HealthResult.unhealthy("no backup or restore can start: " + e.getMessage())
                     .withAction("Free space on the disk of " + directory + ". If it has space, repair the disk");
         }
+    }
+
+    private HealthResult checkPlans() {
+        List<String> plans = unreadablePlans.get();
+        if (plans.isEmpty()) {
+            return HealthResult.healthy();
+        }
+        String others = plans.size() > 1 ? ", and " + (plans.size() - 1) + " more" : "";
+        return HealthResult.unhealthy("a restore cannot continue, so tables may be missing. Its plan cannot be read: "
+                        + plans.get(0) + others)
+                .withAction(
+                        "If a newer version wrote the plan, run that version. Otherwise request the restore again, and delete the plan");
     }
 }

@@ -13,6 +13,7 @@ import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +111,27 @@ public final class BackupVerifier {
             return Optional.of(result);
         } catch (BadManifestException e) {
             return Optional.empty(); // Each node sees for itself that the manifest is corrupt.
+        }
+    }
+
+    /**
+     * Stores damage that was found before results were stored beside the backups. Does nothing if a later result exists, or the id now belongs
+     * to another backup or to none.
+     */
+    public void recordEarlierDamage(VerificationResult result, Instant foundAt) throws IOException {
+        Instant second = foundAt.truncatedTo(ChronoUnit.SECONDS);
+        try {
+            Optional<String> token = verification.backup(result.id()).map(Manifest::token);
+            if (token.isPresent()
+                    && token.equals(result.token())
+                    && records.of(result.id()).stream()
+                            .allMatch(name -> name.outcome() == Outcome.UNREADABLE
+                                    || name.time().isBefore(second))) {
+                records.add(
+                        new VerificationRecord(foundAt, context.nodeId(), result), Outcome.DAMAGED, context.random());
+            }
+        } catch (BadManifestException e) {
+            // Each node sees for itself that the manifest is corrupt.
         }
     }
 

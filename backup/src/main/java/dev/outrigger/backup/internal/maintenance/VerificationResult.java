@@ -63,7 +63,7 @@ public record VerificationResult(
      * @throws IllegalArgumentException if a value is malformed
      * @throws dev.outrigger.json.JsonFormatException if a field is missing or has another type
      */
-    static VerificationResult read(JsonObject json, BackupId id) {
+    public static VerificationResult read(JsonObject json, BackupId id) {
         return new VerificationResult(
                 id,
                 json.optionalString("token"),

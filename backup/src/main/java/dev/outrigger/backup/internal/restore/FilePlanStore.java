@@ -10,11 +10,14 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Stores the plans of restores in a local directory, for one process at a time: each as a file {@code {restore}.plan}, which is one
@@ -85,6 +88,13 @@ public final class FilePlanStore implements PlanStore, AutoCloseable {
     /** Returns how many plans could not be read when the store was opened. */
     public long unreadable() {
         return plans.unreadable();
+    }
+
+    /** Returns the files that cannot be read, including those of these plans, as long as they exist. */
+    List<Path> unreadableFiles(Collection<RestoreId> malformed) {
+        Stream<Path> files = malformed.stream().map(restore -> plans.file(restore.value()));
+        return Stream.concat(plans.unreadableFiles().stream(), files.filter(Files::exists))
+                .toList();
     }
 
     @Override

@@ -142,6 +142,18 @@ public final class MemberRestore {
         plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.withStaged(self, local)));
     }
 
+    /** Copies the shards of a table from the manifest to a plan that lacks them. Otherwise those that are staged would count as all. */
+    void addShards(RestorePlan plan, PlannedTable table) throws IOException {
+        recordCommitted(plan, table); // Then the backup is not needed any more.
+        runOrFail(new Staging(plan.restore(), table.target()), () -> {
+            try (ObjectStore store = stores.open(plan.location())) {
+                ManifestTable source = source(plan, table, store);
+                plans.update(
+                        plan.restore(), current -> current.with(table.target(), next -> next.withShardsOf(source)));
+            }
+        });
+    }
+
     /** Removes lost shards from the plan. Tells whether the table is still being staged. */
     private boolean removeLostShards(RestorePlan plan, PlannedTable table, List<ManifestShard> missing)
             throws IOException {

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.restore;
 
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import java.util.Collections;
@@ -9,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * One table of a restore.
@@ -17,7 +20,7 @@ import java.util.function.Predicate;
  * @param target the name of the table after the restore
  * @param state of the table, the same for all members
  * @param error why the table failed, for people
- * @param shards the ids of all shards
+ * @param shards the ids of all shards; none in plans of the first layout, until the restore continues
  * @param bytes the length of all shards after unpacking; 0 in plans of earlier versions
  * @param members the progress of each member that has started
  */
@@ -42,6 +45,12 @@ public record PlannedTable(
     /** Returns a copy in another state. A settled table stays as it is. */
     public PlannedTable withState(TableState next) {
         return state.isSettled() ? this : new PlannedTable(source, target, next, error, shards, bytes, members);
+    }
+
+    /** Returns a copy with the shards and the size that the backup has. */
+    PlannedTable withShardsOf(ManifestTable backup) {
+        Set<Integer> ids = backup.shards().stream().map(ManifestShard::id).collect(Collectors.toSet());
+        return new PlannedTable(source, target, state, error, ids, backup.rawBytes(), members);
     }
 
     /** Returns a copy that has failed. A settled table stays as it is. */

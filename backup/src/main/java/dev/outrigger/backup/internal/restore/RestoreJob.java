@@ -60,6 +60,7 @@ public final class RestoreJob {
      */
     public List<RestoredTable> run(JobControl control) throws IOException {
         try {
+            addMissingShards();
             List<PlannedTable> tables = stagedFirst();
             control.total(
                     tables.stream().mapToLong(PlannedTable::bytes).sum(),
@@ -76,6 +77,15 @@ public final class RestoreJob {
                 abort("canceled");
             }
             throw e;
+        }
+    }
+
+    private void addMissingShards() throws IOException {
+        RestorePlan plan = plan();
+        for (PlannedTable table : plan.tables()) {
+            if (table.shards().isEmpty() && !table.state().isSettled()) {
+                member.addShards(plan, table);
+            }
         }
     }
 

@@ -8,8 +8,8 @@ import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -144,26 +144,43 @@ public record RestorePlan(
      */
     static RestorePlan decode(byte[] document) {
         JsonObject json = JsonReader.object(document, MAX_BYTES);
-        List<PlannedTable> tables = new ArrayList<>();
-        for (JsonObject table : json.objects("tables")) {
-            tables.add(new PlannedTable(
-                    new TableName(table.string("source")),
-                    new TableName(table.string("target")),
-                    TableState.of(table.string("state")),
-                    table.optionalString("error"),
-                    ids(table, "shards"),
-                    table.optionalLong("bytes").orElse(0),
-                    members(table)));
-        }
+        Optional<NodeAddress> coordinator = json.optionalString("coordinator").map(NodeAddress::new);
+        List<PlannedTable> tables = json
+                .optionalObjects("tables")
+                .orElseThrow(() -> new IllegalArgumentException("tables: missing (expected: an array)"))
+                .stream()
+                .map(table -> coordinator.isPresent()
+                        ? table(table, ids(table, "shards"), members(table))
+                        : legacyTable(table))
+                .toList();
         return new RestorePlan(
                 new RestoreId(json.string("restore_id")),
                 new BackupId(json.string("backup_id")),
                 json.string("location"),
                 json.string("token"),
                 json.optionalBoolean("replaces").orElse(false),
-                new NodeAddress(json.string("coordinator")),
+                coordinator.orElse(SINGLE_NODE),
                 json.optionalBoolean("draft").orElse(false),
                 tables);
+    }
+
+    private static PlannedTable table(
+            JsonObject table, Set<Integer> shards, SortedMap<NodeAddress, MemberProgress> members) {
+        return new PlannedTable(
+                new TableName(table.string("source")),
+                new TableName(table.string("target")),
+                TableState.of(table.string("state")),
+                table.optionalString("error"),
+                shards,
+                table.optionalLong("bytes").orElse(0),
+                members);
+    }
+
+    /** Reads a table in the first layout of a single node, which has the staged shards only. {@link RestoreJob} adds the others. */
+    private static PlannedTable legacyTable(JsonObject table) {
+        boolean live = TableState.of(table.string("state")) == TableState.LIVE;
+        MemberProgress progress = new MemberProgress(ids(table, "staged_shards"), live);
+        return table(table, Set.of(), new TreeMap<>(Map.of(SINGLE_NODE, progress)));
     }
 
     private static SortedMap<NodeAddress, MemberProgress> members(JsonObject table) {

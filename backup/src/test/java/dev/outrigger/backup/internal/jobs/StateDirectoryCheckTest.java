@@ -8,6 +8,7 @@ import dev.outrigger.health.HealthResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StateDirectoryCheckTest {
@@ -20,7 +21,7 @@ class StateDirectoryCheckTest {
         assumeTrue(Files.isDirectory(FORBIDDEN));
         assumeFalse(Files.getFileStore(FORBIDDEN).isReadOnly());
 
-        HealthResult result = new StateDirectoryCheck(FORBIDDEN, () -> {}).check();
+        HealthResult result = new StateDirectoryCheck(FORBIDDEN, List::of, () -> {}).check();
         assertThat(result.message()).hasValue("no backup or restore can start: permission denied in /sys");
         assertThat(result.action()).hasValue("Let the user of this process write to /sys and all that is in it");
     }

@@ -1,0 +1,107 @@
+package dev.outrigger.backup.internal.jobs;
+
+import dev.outrigger.backup.internal.maintenance.BackupVerifier;
+import dev.outrigger.backup.internal.maintenance.VerificationResult;
+import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.transfer.BackupContext;
+import dev.outrigger.backup.internal.transfer.JobControl;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.internal.TaskQueue;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Copies damage that only the records of jobs know to the backups' location, where verifications now store their results. That happens when a
+ * location is opened, and so before a listing, a restore or a retention rule could take a damaged backup for a good one. Safe for use by many
+ * threads.
+ */
+public final class LegacyDamage implements StoreAccess.StoreOpener {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final StoreAccess.StoreOpener opener;
+    private final BackupContext context;
+
+    /** Until they are stored. */
+    private final Map<Backup, Finding> findings = new ConcurrentHashMap<>();
+
+    private volatile boolean warned;
+
+    public LegacyDamage(StoreAccess.StoreOpener opener, BackupContext context) {
+        this.opener = opener;
+        this.context = context;
+    }
+
+    private record Backup(Location location, BackupId id) {}
+
+    private record Finding(VerificationResult result, Instant time) {}
+
+    /** Reads the results of verifications. Called before any location is opened. */
+    public void readHistory(TaskQueue queue) {
+        Stream.concat(queue.tasks(VerifyTask.TYPE), queue.tasks(VerifyTask.TYPE_OF_ALL))
+                .sorted(Comparator.comparing(Task::updatedAt))
+                .forEach(job -> {
+                    try {
+                        job.result().object().ifPresent(result -> read(job, result));
+                    } catch (RuntimeException e) {
+                        LOG.warn("The result of {} cannot be read", job, e);
+                    }
+                });
+    }
+
+    private void read(Task job, JsonObject json) {
+        if (json.optionalBoolean("stored").isPresent()) {
+            return; // Its version stores results itself.
+        }
+        Location location = MaintenanceRequest.decode(job.payload()).location();
+        List<JsonObject> results = List.of(json);
+        if (job.type().equals(VerifyTask.TYPE_OF_ALL)) {
+            findings.keySet().removeIf(backup -> backup.location().equals(location));
+            results = json.objects("damaged");
+        }
+        for (JsonObject each : results) {
+            VerificationResult result = VerificationResult.read(each, new BackupId(each.string("backup_id")));
+            findings.put(new Backup(location, result.id()), new Finding(result, job.updatedAt()));
+        }
+        findings.values().removeIf(finding -> finding.result().isFine());
+    }
+
+    @Override
+    public ObjectStore open(Location location) throws IOException {
+        ObjectStore store = opener.open(location);
+        try {
+            for (Map.Entry<Backup, Finding> found : Map.copyOf(findings).entrySet()) {
+                if (found.getKey().location().equals(location)) {
+                    new BackupVerifier(context, store, JobControl.NONE)
+                            .recordEarlierDamage(
+                                    found.getValue().result(), found.getValue().time());
+                    findings.remove(found.getKey());
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            // A location that can only be read must still serve restores. The next use tries again.
+            if (!warned) {
+                warned = true;
+                List<BackupId> ids = findings.keySet().stream()
+                        .filter(backup -> backup.location().equals(location))
+                        .map(Backup::id)
+                        .toList();
+                LOG.warn(
+                        "The backups {} at {} are damaged, but are not listed so, since that cannot be stored there",
+                        ids,
+                        location,
+                        e);
+            }
+        }
+        return store;
+    }
+}

@@ -1,0 +1,111 @@
+package dev.outrigger.example.kv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/**
+ * A copy of what a release has stored, as {@code releases/README.md} in the test resources describes it.
+ *
+ * @param root stands for the root of the file system
+ * @param host {@code kv} or {@code notes}
+ */
+record ReleaseSample(Path root, String host) {
+
+    static final Path RELEASES = Path.of("src/test/resources/releases");
+
+    /** Returns the names of all releases. */
+    static List<String> releases() throws IOException {
+        return files(RELEASES).stream()
+                .filter(Files::isDirectory)
+                .map(release -> release.getFileName().toString())
+                .toList();
+    }
+
+    static ReleaseSample unpack(String release, String host, Path root) throws IOException {
+        Path archive = RELEASES.resolve(release).resolve(host + ".tar.gz");
+        try (TarArchiveInputStream tar =
+                new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                Path file = entry.resolveIn(root);
+                Files.createDirectories(entry.isDirectory() ? file : file.getParent());
+                if (!entry.isDirectory()) {
+                    Files.copy(tar, file);
+                }
+            }
+        }
+        ReleaseSample sample = new ReleaseSample(root, host);
+        sample.addJobs(sample.state().resolve("tasks"));
+        sample.changePlans(sample::relocate);
+        return sample;
+    }
+
+    Path data() {
+        return root.resolve("var/lib").resolve(host);
+    }
+
+    Path state() {
+        return data().resolve("ops");
+    }
+
+    Path backups() {
+        return root.resolve("var/backups").resolve(host);
+    }
+
+    String location() {
+        return "file://" + backups();
+    }
+
+    /** Copies the records of jobs from a directory to the state directory. */
+    void addJobs(Path directory) throws IOException {
+        for (Path job : files(directory)) {
+            Files.writeString(state().resolve("tasks").resolve(job.getFileName()), relocate(Files.readString(job)));
+        }
+    }
+
+    private String relocate(String document) {
+        return document.replace("file:///var/", "file://" + root + "/var/");
+    }
+
+    List<Path> plans() throws IOException {
+        return files(state().resolve("plans")).stream()
+                .filter(file -> file.toString().endsWith(".plan"))
+                .toList();
+    }
+
+    /** Changes the content of all plans, and their checksums with it. */
+    void changePlans(UnaryOperator<String> change) throws IOException {
+        for (Path plan : plans()) {
+            String[] lines = Files.readString(plan).split("\n", 2);
+            String content = change.apply(lines[1]);
+            Files.writeString(
+                    plan, lines[0].replaceFirst("[0-9a-f]{64}", sha256(content.getBytes(UTF_8))) + "\n" + content);
+        }
+    }
+
+    static String sha256(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns the entries of a directory, sorted by name. */
+    static List<Path> files(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.sorted().toList();
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.outrigger.example.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.testing.Project;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The routes, fields and exported packages of the last release still exist. japicmp checks the types in these packages. */
+@Tag("documents")
+final class ReleasedApiTest {
+
+    private static final Path RELEASED = ReleaseSample.RELEASES.resolve("07925c29/openapi.yaml");
+
+    @Test
+    void theOpenApiDocumentBreaksNoClient(@TempDir Path directory) throws Exception {
+        try (Node node = new Node(Options.parse(
+                "--port=0",
+                "--ops-port=0",
+                "--drain-seconds=0",
+                "--data=" + directory.resolve("data"),
+                "--keystore-password-file=" + Files.writeString(directory.resolve("password"), "password"),
+                "--token=" + AdminClient.TOKEN))) {
+            String current = new AdminClient(node.start().opsAddress().getPort())
+                    .get("/openapi.yaml")
+                    .body();
+
+            assertThat(breaks(Files.readString(RELEASED), current))
+                    .as("changes since " + RELEASED)
+                    .isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            '  /ready:'      | '  /prepared:'    | gone: GET /ready
+            ' request_id:'   | ' requestId:'     | .request_id
+            'name: verbose'  | 'name: long'      | gone: GET /: query verbose
+            'type: boolean'  | 'type: string'    | type boolean
+            '- overwrite'    | '- replace'       | .restore_mode: value overwrite
+            'minimum: 1'     | 'minimum: 2'      | => minimum 2
+            """)
+    void aChangeThatBreaksClientsIsNamed(String before, String after, String expected) throws IOException {
+        String released = Files.readString(RELEASED);
+
+        assertThat(breaks(released, released.replace(before, after))).anyMatch(line -> line.contains(expected));
+    }
+
+    private static List<String> breaks(String releasedYaml, String currentYaml) {
+        OpenApiFacts released = OpenApiFacts.of(releasedYaml);
+        OpenApiFacts current = OpenApiFacts.of(currentYaml);
+        return Stream.concat(
+                        released.promises().stream()
+                                .filter(line -> !current.promises().contains(line))
+                                .map(line -> "gone: " + line),
+                        current.restrictions().stream()
+                                .filter(line -> !released.restrictions().contains(line))
+                                .filter(line -> released.promises().contains(line.split(" => ")[0]))
+                                .map(line -> "new: " + line))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"core", "netty-http", "backup"})
+    void eachReleasedPackageIsExported(String module) throws IOException {
+        try (ZipFile released =
+                new ZipFile(Project.file(module + "/src/test/released-api.jar").toFile())) {
+            List<String> exports = released.stream()
+                    .map(ZipEntry::getName)
+                    .map(name -> "exports "
+                            + name.substring(0, name.lastIndexOf('/')).replace('/', '.') + ";")
+                    .distinct()
+                    .toList();
+
+            assertThat(Project.file(module + "/src/main/java/module-info.java"))
+                    .content()
+                    .contains(exports);
+        }
+    }
+}
