@@ -13,7 +13,7 @@ log=$(mktemp)
 trap 'rm -f "$log"' EXIT
 
 echo "$(grep -m 1 'model name' /proc/cpuinfo | sed 's/.*: //'), $(nproc) cores; $(java -version 2>&1 | sed -n 2p); load $(cut -d ' ' -f 1 /proc/loadavg)"
-if ! mvn --batch-mode -Pbrowser -DforkCount=1 -Dgroups=latency test >"$log" 2>&1; then
+if ! mvn --batch-mode -Pbrowser -DforkCount=1 -Dtest.jvm= -Dgroups=latency test >"$log" 2>&1; then
     cat "$log"
     exit 1
 fi

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup exists at least until the last restore that uses it has ended. */
-@Tag("integration")
+@Tag("slow")
 class BackupInUseTest {
 
     private static final TableName USERS = new TableName("users");

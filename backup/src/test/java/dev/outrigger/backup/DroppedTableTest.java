@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A table that is missing from later backups counts as lost, until the host or an operator says that it was dropped. */
-@Tag("integration")
+@Tag("slow")
 class DroppedTableTest {
 
     private static final TableName ORDERS = new TableName("orders");

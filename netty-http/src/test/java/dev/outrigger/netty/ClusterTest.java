@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Calls the cluster's routes of a complete sidecar over HTTP. */
-@Tag("integration")
+@Tag("slow")
 final class ClusterTest {
 
     private static final String LEAVING = "{\"status\":\"leaving\"}";

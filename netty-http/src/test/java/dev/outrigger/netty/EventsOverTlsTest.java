@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests event streams over TLS, with each transport. */
 @ParameterizedClass
 @MethodSource("transports")
-@Tag("integration")
+@Tag("slow")
 final class EventsOverTlsTest {
 
     private static final TestCertificates CERTIFICATES = TestCertificates.get();

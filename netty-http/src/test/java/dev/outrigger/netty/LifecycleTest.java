@@ -114,7 +114,7 @@ final class LifecycleTest {
         assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
         assertThat(SidecarClient.statusCode(sidecar, "/ping")).isEqualTo(200);
         proceed.countDown();
-        closed.get(10, TimeUnit.SECONDS);
+        closed.get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
         assertThat(order).containsExactly("last added", "first added");
         assertThatThrownBy(() -> SidecarClient.statusCode(sidecar, "/ping")).hasCauseInstanceOf(ConnectException.class);
     }
@@ -197,7 +197,7 @@ final class LifecycleTest {
         await().until(() -> SidecarClient.statusCode(sidecar, "/ready") == 503);
         proceed.countDown();
         assertThat(answer.get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("done");
-        closed.get(10, TimeUnit.SECONDS);
+        closed.get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Test
@@ -249,6 +249,7 @@ final class LifecycleTest {
     }
 
     @Test
+    @Tag("slow")
     void aShutdownHookThatClosesTheSidecarTooDoesNotWaitForItself() {
         AtomicReference<OpsSidecar> self = new AtomicReference<>();
         self.set(builder().whenDrained(() -> self.get().close()).start());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes with disks of their own that need the same database. */
-@Tag("integration")
+@Tag("slow")
 final class SharedDependencyTest {
 
     private static final CheckOptions FREQUENT = readiness().interval(Duration.ofMillis(50));

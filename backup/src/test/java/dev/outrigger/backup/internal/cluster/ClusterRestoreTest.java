@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A restore by three members, with failures and deaths of any member at every step. */
-@Tag("integration")
+@Tag("slow")
 class ClusterRestoreTest {
 
     @TempDir

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each invalid request gets the documented answer and changes nothing. */
-@Tag("integration")
+@Tag("slow")
 final class BadInputTest {
 
     private static final String WRITER = "Authorization: Bearer write-me\r\n";

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Causes the faults of {@code docs/troubleshooting.md} on a running node, and repairs them as the page says. */
-@Tag("integration")
 @Tag("latency")
+@Tag("slow")
 final class FaultsTest {
 
     @TempDir

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node on a small file system of its own, which only root can mount. */
-@Tag("integration")
+@Tag("slow")
 final class FullDiskTest {
 
     private static final int MEGABYTE = 1 << 20;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose restore is blocked when it downloads the first shard. */
-@Tag("integration")
+@Tag("slow")
 final class RestoringNodeTest {
 
     private static final String LOCATION = "\"location\":\"s3://" + S3Server.BUCKET + "/held\"";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * address that is not allowed. The expected permission follows from the contract: the probes are listed here, and every other GET needs
  * read permission.
  */
-@Tag("integration")
+@Tag("slow")
 final class RouteWalkTest {
 
     private static final Set<String> PROBES = Set.of(

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sets, reads and uses secrets of a node, and checks that they never leak. */
-@Tag("integration")
+@Tag("slow")
 class SecretsTest {
 
     private static final String CANARY = "canary-7f3a";

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.testing.Timeouts;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,9 @@ final class DrainTest {
 
     private static final String HOST = " HTTP/1.1\r\nHost: a\r\n\r\n";
     private static final String LARGE = "z".repeat(2 * 1024 * 1024);
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Longer than any wait, so that no test passes because it has expired. */
+    private static final Duration CLOSE_TIMEOUT = Timeouts.WAIT.multipliedBy(2);
 
     private final CountDownLatch held = new CountDownLatch(1);
     private final AtomicInteger handled = new AtomicInteger();
@@ -98,7 +101,7 @@ final class DrainTest {
             assertThat(client.readToEnd())
                     .isEqualTo(ExpectedResponses.text(
                             200, "OK", "held", ExpectedResponses.ASSIGNED_ID_HEADER + ExpectedResponses.CLOSE_HEADER));
-            assertThat(closed).succeedsWithin(CLOSE_TIMEOUT);
+            assertThat(closed).succeedsWithin(Timeouts.WAIT);
         }
     }
 
@@ -109,7 +112,7 @@ final class DrainTest {
             String first = client.read(1000);
             CompletableFuture<Void> closed = closing();
             assertThat((first + client.readToEnd()).length()).isGreaterThan(LARGE.length());
-            assertThat(closed).succeedsWithin(CLOSE_TIMEOUT);
+            assertThat(closed).succeedsWithin(Timeouts.WAIT);
         }
     }
 

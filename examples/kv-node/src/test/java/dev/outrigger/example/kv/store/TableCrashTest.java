@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Simulates a crash at each step of a table swap. Each test copies the directory of an open store at that step, and opens the copy. */
-@Tag("integration")
+@Tag("slow")
 class TableCrashTest {
 
     private static final TableName LOWER = new TableName("lower");
