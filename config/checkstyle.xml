@@ -52,11 +52,6 @@
         <!-- Packages that no host can import: there a name may be enough. -->
         <property name="files" value="[/\\](examples|internal|accesslog|concurrent|library|log|openapi|store|admin|scrape|jobs|ops[/\\](cluster|health))[/\\]"/>
     </module>
-    <module name="SuppressionSingleFilter">
-        <property name="checks" value="MissingJavadocMethod"/>
-        <!-- Deprecated types, whose methods forward to documented ones. -->
-        <property name="files" value="[/\\](http[/\\]BearerAuth|schema[/\\]Schema|KeepRule|location[/\\]S3Settings|peer[/\\]PeerAccess)\.java"/>
-    </module>
     <!-- Files that are older than the check of their module, and do not pass it. Never add one. -->
     <module name="SuppressionSingleFilter">
         <property name="checks" value="HideUtilityClassConstructor"/>

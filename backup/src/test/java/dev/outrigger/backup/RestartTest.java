@@ -78,7 +78,6 @@ class RestartTest {
         assertThat(result.toString()).contains("from-a-newer-version in the plan store of the host");
 
         node.plans.remove(restore);
-        node.restart();
 
         assertThat(node.sidecar.checks.get("backup-state").check().status()).isEqualTo(HealthStatus.HEALTHY);
     }

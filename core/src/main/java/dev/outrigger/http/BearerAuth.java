@@ -19,14 +19,17 @@ public final class BearerAuth implements Authenticator {
         this.tokens = tokens;
     }
 
+    /** Forwards to {@code auth.BearerAuth.fromFile}. */
     public static BearerAuth fromFile(Path file) {
         return new BearerAuth(dev.outrigger.http.auth.BearerAuth.fromFile(file));
     }
 
+    /** Forwards to {@code auth.BearerAuth.fromEnvironment}. */
     public static BearerAuth fromEnvironment(String variable) {
         return new BearerAuth(dev.outrigger.http.auth.BearerAuth.fromEnvironment(variable));
     }
 
+    /** Forwards to {@code auth.BearerAuth.and}. */
     public BearerAuth and(BearerAuth other) {
         return new BearerAuth(tokens.and(other.tokens));
     }

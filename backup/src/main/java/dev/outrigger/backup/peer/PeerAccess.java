@@ -20,31 +20,38 @@ public final class PeerAccess {
         this.access = access;
     }
 
+    /** Forwards to {@code spi.PeerAccess.of(PeerCredentials.none())}. */
     public static PeerAccess open() {
         return new PeerAccess(dev.outrigger.backup.spi.PeerAccess.of(PeerCredentials.none()));
     }
 
+    /** Forwards to {@code spi.PeerAccess.of(PeerCredentials.ofToken(token))}. */
     public static PeerAccess withToken(Supplier<SecretValue> token) {
         return new PeerAccess(dev.outrigger.backup.spi.PeerAccess.of(PeerCredentials.ofToken(token)));
     }
 
+    /** Forwards to {@code PeerCredentials.tls}. */
     public PeerAccess tls(SSLContext context) {
         return new PeerAccess(new dev.outrigger.backup.spi.PeerAccess(
                 access.credentials().tls(context), access.timeout(), access.memberTimeout(), access.leaderDeadline()));
     }
 
+    /** Forwards to {@code spi.PeerAccess.timeout}. */
     public PeerAccess timeout(Duration timeout) {
         return new PeerAccess(access.timeout(timeout));
     }
 
+    /** Forwards to {@code spi.PeerAccess.memberTimeout}. */
     public PeerAccess silence(Duration silence) {
         return new PeerAccess(access.memberTimeout(silence));
     }
 
+    /** Forwards to {@code spi.PeerAccess.leaderDeadline}. */
     public PeerAccess leaderDeadline(Duration deadline) {
         return new PeerAccess(access.leaderDeadline(deadline));
     }
 
+    /** Returns this as an object of the type that replaces it. */
     public dev.outrigger.backup.spi.PeerAccess toSpi() {
         return access;
     }

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -34,7 +35,7 @@ public final class LegacyDamage implements StoreAccess.StoreOpener {
     /** Until they are stored. */
     private final Map<Backup, Finding> findings = new ConcurrentHashMap<>();
 
-    private volatile boolean warned;
+    private final Set<Backup> logged = ConcurrentHashMap.newKeySet();
 
     public LegacyDamage(StoreAccess.StoreOpener opener, BackupContext context) {
         this.opener = opener;
@@ -78,30 +79,27 @@ public final class LegacyDamage implements StoreAccess.StoreOpener {
     @Override
     public ObjectStore open(Location location) throws IOException {
         ObjectStore store = opener.open(location);
-        try {
-            for (Map.Entry<Backup, Finding> found : Map.copyOf(findings).entrySet()) {
-                if (found.getKey().location().equals(location)) {
-                    new BackupVerifier(context, store, JobControl.NONE)
-                            .recordEarlierDamage(
-                                    found.getValue().result(), found.getValue().time());
-                    findings.remove(found.getKey());
-                }
+        findings.forEach((backup, finding) -> {
+            if (backup.location().equals(location)) {
+                store(backup, finding, store);
             }
+        });
+        return store;
+    }
+
+    /** A location that can only be read must still serve restores. So a failure is only logged, and the next use tries again. */
+    private void store(Backup backup, Finding finding, ObjectStore store) {
+        try {
+            new BackupVerifier(context, store, JobControl.NONE).recordEarlierDamage(finding.result(), finding.time());
+            findings.remove(backup);
         } catch (IOException | RuntimeException e) {
-            // A location that can only be read must still serve restores. The next use tries again.
-            if (!warned) {
-                warned = true;
-                List<BackupId> ids = findings.keySet().stream()
-                        .filter(backup -> backup.location().equals(location))
-                        .map(Backup::id)
-                        .toList();
+            if (logged.add(backup)) {
                 LOG.warn(
-                        "The backups {} at {} are damaged, but are not listed so, since that cannot be stored there",
-                        ids,
-                        location,
+                        "Backup {} at {} was found damaged, but is not listed so until that can be stored there",
+                        backup.id(),
+                        backup.location(),
                         e);
             }
         }
-        return store;
     }
 }

@@ -71,7 +71,6 @@ public final class StateDirectoryCheck implements HealthCheck {
         String others = plans.size() > 1 ? ", and " + (plans.size() - 1) + " more" : "";
         return HealthResult.unhealthy("a restore cannot continue, so tables may be missing. Its plan cannot be read: "
                         + plans.get(0) + others)
-                .withAction(
-                        "If a newer version wrote the plan, run that version. Otherwise request the restore again, and delete the plan");
+                .withAction("Look whether a table is missing, and request the restore again. Then delete the plan");
     }
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A plan store that remembers which plans of its last listing cannot be read. So a check can name them without calling the store of a host,
- * which may hang. Safe for use by many threads.
+ * A plan store that remembers which plans of its last listing cannot be read. So a check calls the store of a host, which may hang, only
+ * while it fails anyway. Safe for use by many threads.
  */
 public final class MonitoredPlanStore implements PlanStore, AutoCloseable {
 
@@ -62,8 +62,17 @@ public final class MonitoredPlanStore implements PlanStore, AutoCloseable {
         return store instanceof FilePlanStore files
                 ? files.unreadableFiles(malformed).stream().map(Path::toString).toList()
                 : malformed.stream()
+                        .filter(this::exists)
                         .map(restore -> restore.value() + " in the plan store of the host")
                         .toList();
+    }
+
+    private boolean exists(RestoreId restore) {
+        try {
+            return store.read(restore).isPresent();
+        } catch (IOException e) {
+            return true;
+        }
     }
 
     @Override

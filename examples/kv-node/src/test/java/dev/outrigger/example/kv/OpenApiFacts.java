@@ -5,11 +5,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** An OpenAPI document as a set of lines, such as {@code GET /ready: 200 application/json: .ok: type boolean}, to compare two of them. */
 final class OpenApiFacts {
 
     private static final List<String> LIMITS = List.of("pattern", "minimum", "maximum", "minLength", "maxLength");
+
+    private static final Pattern NUMERIC_LIMIT = Pattern.compile("(.* => (min|max)\\w+ )(-?\\d+)");
 
     private final Map<String, Object> document;
     private final SortedSet<String> promises = new TreeSet<>();
@@ -36,6 +40,19 @@ final class OpenApiFacts {
     /** Returns what a client must send, or may get in place of a value. To add a line about something that exists breaks clients. */
     SortedSet<String> restrictions() {
         return restrictions;
+    }
+
+    /** Tells whether this document has a restriction of another one too, or a narrower limit in its place. */
+    boolean implies(String restriction) {
+        Matcher limit = NUMERIC_LIMIT.matcher(restriction);
+        if (!limit.matches()) {
+            return restrictions.contains(restriction);
+        }
+        long other = Long.parseLong(limit.group(3));
+        return restrictions.stream()
+                .filter(line -> line.startsWith(limit.group(1)))
+                .mapToLong(line -> Long.parseLong(line.substring(limit.group(1).length())))
+                .anyMatch(own -> limit.group(2).equals("min") ? own >= other : own <= other);
     }
 
     private void addOperation(String route, Map<?, ?> operation) {
@@ -82,6 +99,9 @@ final class OpenApiFacts {
             } else {
                 promises.add(where + "." + field + ": always present");
             }
+        }
+        if (isInput && schema.containsKey("enum")) {
+            restrictions.add(where + " => only listed values");
         }
         if (isInput) {
             LIMITS.stream()

@@ -57,6 +57,16 @@ final class ReleasedApiTest {
         assertThat(breaks(released, released.replace(before, after))).anyMatch(line -> line.contains(expected));
     }
 
+    @Test
+    void additionsAndWiderLimitsPass() throws IOException {
+        String released = Files.readString(RELEASED);
+        String wider = released.replace("minimum: 1", "minimum: 0")
+                .replaceAll("(?m)^( +)properties:$", "$0\n$1  added:\n$1    type: string");
+
+        assertThat(wider).isNotEqualTo(released);
+        assertThat(breaks(released, wider)).isEmpty();
+    }
+
     private static List<String> breaks(String releasedYaml, String currentYaml) {
         OpenApiFacts released = OpenApiFacts.of(releasedYaml);
         OpenApiFacts current = OpenApiFacts.of(currentYaml);
@@ -65,7 +75,7 @@ final class ReleasedApiTest {
                                 .filter(line -> !current.promises().contains(line))
                                 .map(line -> "gone: " + line),
                         current.restrictions().stream()
-                                .filter(line -> !released.restrictions().contains(line))
+                                .filter(line -> !released.implies(line))
                                 .filter(line -> released.promises().contains(line.split(" => ")[0]))
                                 .map(line -> "new: " + line))
                 .toList();

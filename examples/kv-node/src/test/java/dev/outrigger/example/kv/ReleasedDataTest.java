@@ -87,6 +87,12 @@ final class ReleasedDataTest {
                         job -> assertThat(admin.awaitEnd(job).string("state")).isEqualTo("completed"));
         assertThat(admin.backups(sample.location()))
                 .containsOnly(entry("monday", "completed"), entry("tuesday", "completed"));
+        if (!release.equals(FIRST_RELEASE)) { // It stored no results beside the backups.
+            assertThat(admin.json("/api/v1/backups/tuesday?location=" + sample.location())
+                            .object("verification")
+                            .longValue("fine"))
+                    .isEqualTo(18);
+        }
         assertThat(verify("monday")).isEqualTo("fine");
         assertThat(verify("tuesday")).isEqualTo("fine");
 

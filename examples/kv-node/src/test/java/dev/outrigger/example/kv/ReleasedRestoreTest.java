@@ -89,6 +89,9 @@ final class ReleasedRestoreTest {
                                 "POST", "/api/v1/backups/signed/verify", "{\"location\":\"" + sample.location() + "\"}")
                         .string("status"))
                 .isEqualTo("fine");
+        assertThat(admin.backups(sample.location())).containsEntry("signed", "completed");
+        admin.complete("DELETE", "/api/v1/backups/signed?last=true&location=" + sample.location(), "");
+        assertThat(admin.backups(sample.location())).isEmpty();
     }
 
     /** That release left a table in this state when the host had lost some of its staged shards. */
@@ -149,7 +152,7 @@ final class ReleasedRestoreTest {
             assertThat(admin.get("/api/v1/status").body()).contains("Not well: backup-state");
         }
         Files.delete(file);
-        start();
+        start(); // in place of a wait for the next call of the check
         await().untilAsserted(() -> assertThat(admin.get(CHECK).body()).contains("\"healthy\""));
     }
 }
