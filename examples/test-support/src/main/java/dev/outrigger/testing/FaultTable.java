@@ -101,7 +101,7 @@ public final class FaultTable {
 
     /** Returns the row of a fault for a node, such as {@code another node}. */
     public static Row row(String fault, String on) {
-        Path page = Project.file("docs/troubleshooting.md");
+        Path page = ProjectFiles.file("docs/troubleshooting.md");
         try (Stream<String> lines = Files.lines(page)) {
             return lines.filter(line -> line.startsWith("| " + fault + " | " + on + " |"))
                     .map(FaultTable::parse)

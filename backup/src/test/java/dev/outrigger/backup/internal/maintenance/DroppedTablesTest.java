@@ -132,7 +132,8 @@ class DroppedTablesTest {
                 "b1-cluster-verified-20261121T120000Z-" + digits,
                 "shard-0-t-b1.tar.zst",
                 "t-b1-metadata.json")) {
-            ObjectName name = DroppedTables.newName(new WriterName("w".repeat(96)), new TableName(table), new Random());
+            ObjectName name =
+                    DroppedTables.newName(new WriterName("w".repeat(96)), new TableName(table), new Random(1));
             assertThat(BackupNames.idOfManifest(name)).isEmpty();
             assertThat(BackupNames.idOfLock(name)).isEmpty();
             assertThat(MarkerName.of(name)).isEmpty();

@@ -2,7 +2,7 @@ package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.testing.Project;
+import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,8 +84,8 @@ final class ReleasedApiTest {
     @ParameterizedTest
     @ValueSource(strings = {"core", "netty-http", "backup"})
     void eachReleasedPackageIsExported(String module) throws IOException {
-        try (ZipFile released =
-                new ZipFile(Project.file(module + "/src/test/released-api.jar").toFile())) {
+        try (ZipFile released = new ZipFile(
+                ProjectFiles.file(module + "/src/test/released-api.jar").toFile())) {
             List<String> exports = released.stream()
                     .map(ZipEntry::getName)
                     .map(name -> "exports "
@@ -93,7 +93,7 @@ final class ReleasedApiTest {
                     .distinct()
                     .toList();
 
-            assertThat(Project.file(module + "/src/main/java/module-info.java"))
+            assertThat(ProjectFiles.file(module + "/src/main/java/module-info.java"))
                     .content()
                     .contains(exports);
         }

@@ -4,9 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Finds the files of the project from the directory of any module. */
-public final class Project {
+public final class ProjectFiles {
 
-    private Project() {}
+    private ProjectFiles() {}
 
     /** Resolves a path against the root of the project. */
     public static Path file(String path) {
