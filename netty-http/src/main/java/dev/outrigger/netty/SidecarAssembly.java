@@ -166,6 +166,7 @@ final class SidecarAssembly {
         FileWatch fileWatch = new FileWatch(watchedFiles, FILE_INTERVAL);
         try {
             fileWatch.start();
+            health.warmUp(); // After the bind, so that it does not delay the first response.
         } catch (RuntimeException | Error e) {
             fileWatch.close();
             server.close(Duration.ZERO);

@@ -17,7 +17,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -122,13 +124,15 @@ final class SmallHeapTest {
         start("-XX:-UseTLAB"); // Without a buffer of their own, all threads feel the lack of memory.
         awaitReadiness("\"ok\":true");
         AtomicBoolean ended = new AtomicBoolean();
+        Set<RawClient> waiting = ConcurrentHashMap.newKeySet();
         List<CompletableFuture<Void>> readers = Stream.generate(
-                        () -> CompletableFuture.runAsync(() -> askForReadiness(ended)))
+                        () -> CompletableFuture.runAsync(() -> askForReadiness(ended, waiting)))
                 .limit(4)
                 .toList();
         command('h');
         awaitEvent("free again");
         ended.set(true);
+        waiting.forEach(RawClient::close); // A connection that was accepted without memory may never get an answer.
         assertThat(readers).allSatisfy(reader -> assertThat(reader).succeedsWithin(Timeouts.WAIT));
         awaitReadiness("\"ok\":true");
         command('u');
@@ -138,16 +142,36 @@ final class SmallHeapTest {
         awaitEvent("PUT unmatched 404");
     }
 
-    private void askForReadiness(AtomicBoolean ended) {
-        while (!ended.get()) {
-            try {
-                get("/ready");
-                get("/none"); // is logged
-                get("/lane");
+    private void askForReadiness(AtomicBoolean ended, Set<RawClient> waiting) {
+        List<String> paths = List.of("/ready", "/none", "/lane"); // The second is logged.
+        for (int i = 0; !ended.get(); i++) {
+            try (RawClient client = new RawClient(address, RECEIVE_BUFFER_BYTES)) {
+                waiting.add(client);
+                client.send("GET " + paths.get(i % paths.size()) + " HTTP/1.0\r\n\r\n")
+                        .readToEnd();
+                waiting.remove(client);
             } catch (UncheckedIOException e) {
                 // There may be no memory for an answer, or for the connection.
             }
         }
+    }
+
+    /** A class whose initialiser fails for lack of memory is unusable until the process ends. */
+    @Test
+    void theClassesThatDescribeAFailureAreInitialisedWhenTheStartReturns() throws Exception {
+        Path classes = directory.resolve("classes");
+        start("-Xlog:class+init=info:file=" + classes);
+        awaitReadiness("\"ok\":true");
+        command('u');
+        awaitReadiness("\"check:engine\"");
+        List<String> afterStart = Files.readAllLines(classes).stream()
+                .dropWhile(line -> !line.contains("SmallHeapNode$Started"))
+                .filter(line -> line.contains("Initializing"))
+                .toList();
+        assertThat(afterStart)
+                .isNotEmpty()
+                .filteredOn(line -> !line.contains("(no method)"))
+                .noneMatch(line -> line.contains("dev/outrigger/health/") || line.contains("java/util/stream/"));
     }
 
     /** Waits for a periodic task of the event loop. */

@@ -61,9 +61,6 @@ public final class HealthRoutes {
     /** Used on the event loop only. */
     private MonitorState monitorState = MonitorState.RUNNING;
 
-    /** Used on the event loop only. */
-    private boolean warmedUp;
-
     private HealthRoutes(
             String nodeId, HealthMonitor monitor, Executor lane, EventLoopScheduler loop, LongSupplier nanoTime) {
         this.nodeId = nodeId;
@@ -150,9 +147,6 @@ public final class HealthRoutes {
     public void tick() {
         responseCache.tick();
         shardListCache.tick();
-        if (!warmedUp) {
-            warmedUp = executeOnLane(this::warmUp);
-        }
         HealthReport report = responseCache.latest().report();
         if (report.monitor() != monitorState && executeOnLane(() -> logMonitor(report))) {
             monitorState = report.monitor();
@@ -170,8 +164,11 @@ public final class HealthRoutes {
         }
     }
 
-    /** Encodes a failure, as {@link FailureWarmUp} explains. Done at the first tick, so that it does not delay the first response. */
-    private void warmUp() {
+    /**
+     * Encodes a failure, as {@link FailureWarmUp} explains. Must run before the host gets control back: if the host has used up
+     * the heap by then, the warm-up itself causes what it is meant to prevent.
+     */
+    public void warmUp() {
         responseCache.prepareForDeadMonitor();
         HealthReport failed = FailureWarmUp.run();
         for (HealthReport report : List.of(failed, failed.withMonitor(MonitorState.DEAD))) {

@@ -35,8 +35,8 @@ public final class ProbeClient {
         loop = new ManualScheduler(monitor.clock);
         routes = HealthRoutes.of("node0", monitor.healthMonitor, lane, loop, monitor.clock);
         table = RouteTable.of("", routes.routes());
+        routes.warmUp();
         routes.tick();
-        lane.runAll(); // The warm-up that begins with the first tick.
     }
 
     Response send(FakeRequest request) {
