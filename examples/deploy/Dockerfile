@@ -5,7 +5,8 @@ FROM maven:3-eclipse-temurin-17 AS build
 WORKDIR /src
 COPY . .
 RUN mvn -q -B -DskipTests -pl examples/kv-node -am package dependency:copy-dependencies \
-        -DincludeScope=runtime -DoutputDirectory=/kv-node \
+        -DincludeScope=runtime -DoutputDirectory=target/lib \
+    && cp -R examples/kv-node/target/lib /kv-node \
     && cp examples/kv-node/target/outrigger-example-kv-node-*.jar /kv-node
 
 FROM eclipse-temurin:17-jre
