@@ -50,9 +50,6 @@ final class SmallHeapNode {
 
     private SmallHeapNode() {}
 
-    /** Marks the end of the start in the JVM's log of initialised classes. */
-    private record Started(int port) {}
-
     private static void report(Path events, String event) throws IOException {
         Files.writeString(events, event + "\n", CREATE, APPEND);
     }
@@ -131,7 +128,7 @@ final class SmallHeapNode {
                     return Response.async(LATER, () -> {});
                 }))
                 .start()) {
-            report(events, "port " + new Started(sidecar.address().getPort()).port());
+            report(events, "port " + sidecar.address().getPort());
             int command = System.in.read();
             while (command >= 0) {
                 if (command == 'm') {

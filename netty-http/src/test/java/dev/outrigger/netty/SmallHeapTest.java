@@ -156,24 +156,6 @@ final class SmallHeapTest {
         }
     }
 
-    /** A class whose initialiser fails for lack of memory is unusable until the process ends. */
-    @Test
-    void theClassesThatDescribeAFailureAreInitialisedWhenTheStartReturns() throws Exception {
-        Path classes = directory.resolve("classes");
-        start("-Xlog:class+init=info:file=" + classes);
-        awaitReadiness("\"ok\":true");
-        command('u');
-        awaitReadiness("\"check:engine\"");
-        List<String> afterStart = Files.readAllLines(classes).stream()
-                .dropWhile(line -> !line.contains("SmallHeapNode$Started"))
-                .filter(line -> line.contains("Initializing"))
-                .toList();
-        assertThat(afterStart)
-                .isNotEmpty()
-                .filteredOn(line -> !line.contains("(no method)"))
-                .noneMatch(line -> line.contains("dev/outrigger/health/") || line.contains("java/util/stream/"));
-    }
-
     /** Waits for a periodic task of the event loop. */
     private void awaitNextSecond() {
         String date = date();

@@ -24,11 +24,13 @@ final class NodeWithoutFurtherClasses {
         ManualMonitor monitor = new ManualMonitor(
                 HealthMonitor.builder().check("engine", CheckOptions.readiness(), () -> engine.get()));
         monitor.runDueChecks();
-        ManualExecutor lane = new ManualExecutor();
         HealthRoutes routes = HealthRoutes.of(
-                "node0", monitor.healthMonitor, lane, new ManualScheduler(monitor.clock), monitor.clock);
-        routes.tick();
-        lane.runAll();
+                "node0",
+                monitor.healthMonitor,
+                new ManualExecutor(),
+                new ManualScheduler(monitor.clock),
+                monitor.clock);
+        routes.warmUp();
 
         initialiseWithoutMemory(load(Path.of(args[0])));
 
