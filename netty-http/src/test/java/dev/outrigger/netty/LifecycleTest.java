@@ -13,6 +13,7 @@ import dev.outrigger.http.Access;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Timeouts;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -20,7 +21,6 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.http.HttpResponse;
@@ -263,7 +263,7 @@ final class LifecycleTest {
         EventLoopGroup hosts = new NioEventLoopGroup(1);
         try {
             for (int succeeding = 0; succeeding < 100; succeeding++) {
-                int port = freePort();
+                int port = FreePorts.next();
                 AtomicInteger calls = new AtomicInteger(succeeding);
                 InstantSource failingClock = () -> {
                     if (calls.getAndDecrement() == 0) {
@@ -287,12 +287,6 @@ final class LifecycleTest {
             }
         } finally {
             hosts.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.example.hosts.CassandraNode.TokenRanges;
 import dev.outrigger.example.hosts.check.HostCheck;
 import dev.outrigger.ops.cluster.RestartSafety;
+import dev.outrigger.testing.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import org.apache.cassandra.cql3.QueryProcessor;
 import org.apache.cassandra.db.ConsistencyLevel;
@@ -21,7 +20,7 @@ final class CassandraNodeTest {
 
     @Test
     void theSidecarWorksAndLeavesNothing(@TempDir Path data) throws Exception {
-        StorageService node = CassandraNode.start(data, freePort(), freePort());
+        StorageService node = CassandraNode.start(data, FreePorts.next(), FreePorts.next());
         try {
             QueryProcessor.process("CREATE KEYSPACE shop WITH replication = " + replicas(1), ConsistencyLevel.ONE);
             HostCheck.run(CassandraNode.class, node, "org_apache_cassandra_metrics_count");
@@ -44,11 +43,5 @@ final class CassandraNodeTest {
     private static void addNodeThatIsDown(StorageService node) throws IOException {
         Token token = node.getTokenMetadata().partitioner.getRandomToken();
         node.getTokenMetadata().updateNormalToken(token, InetAddressAndPort.getByName("127.0.0.2"));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -7,9 +7,7 @@ import dev.outrigger.shard.ReplicaLocation;
 import dev.outrigger.shard.ReplicaRole;
 import dev.outrigger.shard.ReplicaState;
 import dev.outrigger.shard.ReplicaVisitor;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.outrigger.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +25,7 @@ final class KafkaNodeTest {
 
     @Test
     void theSidecarWorksAndLeavesNothing(@TempDir Path data) throws Exception {
-        try (KafkaProcess kafka = KafkaProcess.start(data, 0, freePort())) {
+        try (KafkaProcess kafka = KafkaProcess.start(data, 0, FreePorts.next())) {
             createTopic(kafka);
             HostCheck.run(KafkaNode.class, kafka.broker(), "kafka_server_value");
         }
@@ -69,9 +67,4 @@ final class KafkaNodeTest {
     }
 
     /** The broker reads the port of its controller from the configuration, so the controller cannot choose one. */
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
 }
