@@ -5,12 +5,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
-/** Applies {@link Timeouts} to all tests of a JVM, and keeps the AWS SDK from the metadata service. JUnit finds it on the class path. */
+/** Applies {@link Timeouts} and {@link Seeds} to all tests of a JVM, and keeps the AWS SDK from the metadata service. JUnit finds it on the class path. */
 public final class TestDefaults implements LauncherSessionListener {
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
         Awaitility.setDefaultTimeout(Timeouts.WAIT);
+        session.getLauncher().registerTestExecutionListeners(Seeds.listener());
         System.setProperty("aws.disableEc2Metadata", "true"); // Also in an IDE, which lacks the environment of the POM.
         long seconds = Timeouts.TEST.plus(StressRun.extraTime()).toSeconds();
         System.getProperties().putIfAbsent(Timeout.DEFAULT_TIMEOUT_PROPERTY_NAME, seconds + "s");

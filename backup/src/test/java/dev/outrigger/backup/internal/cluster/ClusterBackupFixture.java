@@ -31,6 +31,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Instant;
@@ -39,7 +40,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -84,7 +84,7 @@ final class ClusterBackupFixture {
                 parallelShards,
                 Compression.DEFAULT,
                 InstantSource.system(),
-                new Random());
+                Seeds.newRandom());
     }
 
     /** Returns the context of a member that still assumes that it leads the requested shards. */

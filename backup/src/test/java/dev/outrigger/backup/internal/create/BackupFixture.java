@@ -19,6 +19,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,7 +27,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -83,7 +83,7 @@ final class BackupFixture {
                 parallelShards,
                 Compression.DEFAULT,
                 InstantSource.system(),
-                new Random());
+                Seeds.newRandom());
     }
 
     /** Creates an attempt of a new process. */

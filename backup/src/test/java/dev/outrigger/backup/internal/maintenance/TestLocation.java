@@ -25,6 +25,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.testing.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -32,7 +33,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -134,7 +134,7 @@ final class TestLocation {
                 parallelShards,
                 Compression.DEFAULT,
                 () -> START,
-                new Random());
+                Seeds.newRandom());
     }
 
     /** Collects garbage, while some jobs are running. */

@@ -31,6 +31,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStores;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.testing.Seeds;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -164,7 +165,7 @@ class FullDiskJobsTest {
                 2,
                 Compression.DEFAULT,
                 InstantSource.system(),
-                new Random());
+                Seeds.newRandom());
         BackupRequest request = new BackupRequest(
                 ID, location.toString(), wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         return new BackupAttempt(

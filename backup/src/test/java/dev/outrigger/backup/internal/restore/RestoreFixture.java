@@ -26,6 +26,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,7 +34,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 
 /** A backup of two tables, and a host on which several processes restore it. */
@@ -79,7 +79,7 @@ public final class RestoreFixture {
                 1,
                 Compression.DEFAULT,
                 InstantSource.system(),
-                new Random());
+                Seeds.newRandom());
         BackupRequest request = new BackupRequest(
                 ID, "memory", List.of(), "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         StoreCapabilities capabilities = new StoreCapabilities(true, true);
