@@ -59,12 +59,12 @@ class KilledMemberTest {
             List<Thread> writers = writers(engine, acknowledged, stop);
             for (int kills = 0; run.continuesAfter(kills); kills++) {
                 String victim = kills % 2 == 0 ? "n2" : "n3";
-                awaitMore(acknowledged);
+                awaitMore(engine, acknowledged);
                 kill(victim);
-                awaitMore(acknowledged);
+                awaitMore(engine, acknowledged);
                 start(victim, members);
             }
-            awaitMore(acknowledged);
+            awaitMore(engine, acknowledged);
             stop.set(true);
             for (Thread writer : writers) {
                 writer.join();
@@ -113,9 +113,11 @@ class KilledMemberTest {
         return writers;
     }
 
-    private static void awaitMore(Queue<String> acknowledged) {
+    private void awaitMore(RaftEngine engine, Queue<String> acknowledged) {
         int now = acknowledged.size();
-        await().until(() -> acknowledged.size() > now + 60);
+        await().untilAsserted(() -> assertThat(acknowledged.size())
+                .as(() -> "writes with the processes " + processes + " and the replicas " + engine.divisions())
+                .isGreaterThan(now + 60));
     }
 
     private void start(String id, List<MemberAddress> members) throws IOException {
