@@ -23,6 +23,7 @@
         <module>spring-boot-4</module>
         <module>listeners</module>
         <module>registries</module>
+        <module>engines</module>
     </modules>
 
     <properties>

@@ -124,7 +124,7 @@ public final class Backups implements Extension, AutoCloseable {
             }
         });
         this.stores = new ObjectStores(
-                AllowedLocations.of(settings.roots), settings.s3, settings.stateDirectory.resolve("parts"));
+                AllowedLocations.of(settings.roots), settings.s3, settings.stateDirectory.resolve(JobStores.PARTS));
         this.hostTaskTypes = Set.copyOf(settings.hostTasks.keySet());
         this.startedByHost = settings.startedByHost;
         this.metrics = new BackupMetrics(settings.clock);

@@ -19,11 +19,11 @@ record DataDirectoryLock(Optional<LockFile> file) implements Closeable {
      * @throws IOException if another process has it
      */
     static DataDirectoryLock take(Path root) throws IOException {
-        Path file = root.resolve(".outrigger/lock");
+        Path file = root.resolve(DataDirectory.OWN).resolve("lock");
         Optional<LockFile> lock = Optional.empty();
         boolean isUsed = false;
         try {
-            DurableFile.createDirectories(root.resolve(".outrigger"));
+            DurableFile.createDirectories(root.resolve(DataDirectory.OWN));
             lock = LockFile.tryLock(file);
             isUsed = lock.isEmpty() && !LockFile.isLockedHere(file);
         } catch (IOException e) { // Some network file systems have no locks, and a full disk has no space for the file.

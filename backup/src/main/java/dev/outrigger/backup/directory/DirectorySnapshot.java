@@ -24,17 +24,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The snapshot of a table. It has one shard, with the id 0.
  *
- * @param table the live directory
- * @param links the directory that contains the linked files
+ * @param links the directory that contains the links and copies
  * @param fingerprint of the table, if the host has one
+ * @param warnings what it leaves out
  */
-record DirectorySnapshot(Path table, Path links, List<ShardFile> files, Optional<String> fingerprint)
+record DirectorySnapshot(
+        LiveTable table,
+        Path links,
+        TableDescription description,
+        List<ShardFile> files,
+        Optional<String> fingerprint,
+        List<String> warnings)
         implements TableSnapshot {
-
-    @Override
-    public TableDescription description() {
-        return TableDescription.NONE;
-    }
 
     @Override
     public List<ShardSnapshot> shards() {
@@ -48,7 +49,7 @@ record DirectorySnapshot(Path table, Path links, List<ShardFile> files, Optional
             return OptionalLong.empty(); // Files have no identity there.
         }
         Set<Object> live = new HashSet<>();
-        forEachFile(table, file -> live.add(file.fileKey()));
+        forEachFile(table.directory, file -> live.add(file.fileKey()));
         AtomicLong bytes = new AtomicLong();
         forEachFile(links, file -> bytes.addAndGet(live.contains(file.fileKey()) ? 0 : file.size()));
         return OptionalLong.of(bytes.get());
@@ -78,6 +79,7 @@ record DirectorySnapshot(Path table, Path links, List<ShardFile> files, Optional
     @Override
     public void close() throws IOException {
         FileTree.delete(links);
+        table.guard.release();
     }
 
     private record OnlyShard(List<ShardFile> files, Optional<String> fingerprint) implements ShardSnapshot {

@@ -2,6 +2,8 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;
@@ -15,7 +17,6 @@ import dev.outrigger.log.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 
 /**
@@ -39,29 +40,28 @@ import java.util.concurrent.locks.Lock;
  * }</pre>
  *
  * <ul>
- *   <li>A snapshot consists of hard links, so it needs no space and hardly any time. It is consistent if the host's files are written once or
- *       only grow; {@linkplain DirectoryTablesBuilder#changedInPlace others} are copied.
+ *   <li>A snapshot links the files whose bytes cannot change, and copies the others. If the host has a file locked or open for writing, the
+ *       table is closed meanwhile. If a linked file changes all the same, the backup takes another snapshot that copies all files.
  *   <li>A restored table replaces the old one with two renames while the host has closed it. If the process ends in between, the next
  *       {@linkplain DirectoryTablesBuilder#open() start} puts the old table back, and the restore continues. If the host cannot open the
  *       restored table, the old one is put back too.
  *   <li>The directory with the tables also contains {@code .outrigger}, and a restored table the file {@code .outrigger-restore}. Names that
- *       begin with a dot are no tables. {@code lost+found} is not listed as one.
- *   <li>Symbolic links are never followed. The backup of a table that is or contains one fails. Empty directories, owners and permissions are
+ *       begin with a dot are no tables. Neither are {@code lost+found} and the directories that hold the state or a backup root.
+ *   <li>Symbolic links are never followed. The backup of a table that is or contains one fails. Owners, permissions and times are
  *       not part of a backup.
  * </ul>
  *
  * <p>For single nodes: a table has one shard. Safe for use by many threads. The host must not call it while it holds a {@linkplain
  * DirectoryTablesBuilder#writeLock lock}.
  */
-public final class DirectoryTables implements BackupSource, RestoreTarget, Closeable {
+@SuppressWarnings("exports") // The superclass has no member that a host can see.
+public final class DirectoryTables extends TableLayoutOwner implements BackupSource, RestoreTarget, Closeable {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** The directory for repairs that many file systems have at their root. Existing backups can have it as a table. */
-    private static final String LOST_AND_FOUND = "lost+found";
-
     private final DirectoryTablesBuilder settings;
-    private final Path root;
+    private final DataDirectory data;
+    private final Map<TableName, LiveTable> liveTables = new ConcurrentHashMap<>();
     private final StagingDirectory staging;
     private final Path temporary;
 
@@ -71,11 +71,12 @@ public final class DirectoryTables implements BackupSource, RestoreTarget, Close
     /** Whether the temporary files of the last process are removed. Guarded by {@link #staging}. */
     private boolean isClean;
 
-    DirectoryTables(DirectoryTablesBuilder settings) {
+    DirectoryTables(DirectoryTablesBuilder settings, DataDirectory data) {
+        super(data);
         this.settings = settings;
-        this.root = settings.root;
-        this.staging = new StagingDirectory(root.resolve(".outrigger/restores"));
-        this.temporary = root.resolve(".outrigger/temporary");
+        this.data = data;
+        this.staging = new StagingDirectory(data.root.resolve(DataDirectory.OWN).resolve("restores"));
+        this.temporary = data.root.resolve(DataDirectory.OWN).resolve("temporary");
     }
 
     /** Opens or closes a table of the host. */
@@ -115,8 +116,7 @@ public final class DirectoryTables implements BackupSource, RestoreTarget, Close
 
     /** Completes or reverts what the last process has begun. */
     void recover() throws IOException {
-        DurableFile.createDirectories(root);
-        lock = Optional.of(DataDirectoryLock.take(root));
+        lock = Optional.of(DataDirectoryLock.take(data.root));
         try {
             for (Staging staged : staging.list()) {
                 exchange(staged.restore(), staged.table()).recover();
@@ -133,94 +133,81 @@ public final class DirectoryTables implements BackupSource, RestoreTarget, Close
         if (lock.isPresent()) {
             lock.get().close();
         }
+        for (LiveTable table : liveTables.values()) {
+            table.guard.release();
+        }
     }
 
     private TableExchange exchange(RestoreId restore, TableName table) throws IOException {
-        return new TableExchange(restore, directory(table), staging.table(restore, table), settings.listener);
+        return new TableExchange(restore, data.directory(table), staging.table(restore, table), settings.listener);
     }
 
-    /** Returns the directory of a table, which may not exist. */
-    private Path directory(TableName table) throws IOException {
-        if (!isDirectoryName(table)) {
-            throw new IOException(
-                    "table: '" + table + "' (expected: the name of a directory, without a dot at its start)");
-        }
-        return root.resolve(table.value());
-    }
-
-    private boolean isDirectoryName(TableName table) {
-        return !table.value().startsWith(".")
-                && root.equals(root.resolve(table.value()).getParent());
+    private LiveTable live(TableName table) throws IOException {
+        Path directory = data.directory(table);
+        return liveTables.computeIfAbsent(
+                table,
+                name -> new LiveTable(
+                        name,
+                        directory,
+                        new LockGuard(settings.process, data.realRoot.resolve(name.value())),
+                        settings));
     }
 
     @Override
     public synchronized List<TableName> tables() throws IOException {
-        List<TableName> tables = new ArrayList<>();
-        for (Path entry : FileTree.list(root)) {
-            String name = String.valueOf(entry.getFileName());
-            // A link to a directory is listed too, so that the backup does not leave it out silently.
-            if (!name.startsWith(".") && !name.equals(LOST_AND_FOUND) && Files.isDirectory(entry)) {
-                tables.add(new TableName(name));
-            }
-        }
-        return tables;
+        return data.tables();
     }
 
     @Override
     public Optional<TableSnapshot> snapshot(TableName table) throws Exception {
-        return Optional.ofNullable(take(List.of(table)).get(table));
+        if (!exists(table)) {
+            data.requireNoStandIn(table);
+            return Optional.empty();
+        }
+        return Optional.ofNullable(take(List.of(live(table))).get(table));
     }
 
-    /** Takes the snapshots together if the same lock blocks the writes to all tables. To hold several locks could be a deadlock. */
+    /** Takes the snapshots of the tables that have the same lock together. To hold several locks at once could be a deadlock. */
     @Override
     public Map<TableName, TableSnapshot> snapshots(List<TableName> tables) throws Exception {
-        boolean haveOneLock = settings.writeLock
-                .filter(locks -> tables.stream().map(locks).distinct().count() == 1)
-                .isPresent();
-        return haveOneLock ? take(tables) : Map.of();
-    }
-
-    private Map<TableName, TableSnapshot> take(List<TableName> tables) throws Exception {
-        Map<TableName, SnapshotFiles> files = new LinkedHashMap<>();
+        Map<Lock, List<LiveTable>> groups = new LinkedHashMap<>();
+        for (TableName table : tables) {
+            if (settings.writeLock.isPresent() && exists(table)) {
+                groups.computeIfAbsent(settings.writeLock.get().apply(table), lock -> new ArrayList<>())
+                        .add(live(table));
+            }
+        }
+        List<LiveTable> all = groups.values().stream()
+                .filter(group -> group.size() > 1)
+                .flatMap(List::stream)
+                .toList();
+        if (all.stream().anyMatch(table -> table.isStale.get())) {
+            all.forEach(table -> table.isStale.set(true)); // The backup takes them all again, and only once.
+        }
+        Map<TableName, TableSnapshot> snapshots = new HashMap<>();
         try {
-            for (TableName table : tables) {
-                if (exists(table)) {
-                    SnapshotFiles begun = begin(directory(table));
-                    files.put(table, begun);
-                    begun.linkEarly();
+            for (List<LiveTable> group : groups.values()) {
+                if (group.size() > 1) {
+                    snapshots.putAll(take(group));
                 }
             }
-            return files.isEmpty() ? Map.of() : withoutWrites(tables.get(0), () -> complete(files));
-        } catch (Exception e) {
-            for (SnapshotFiles begun : files.values()) {
-                FileTree.delete(begun.links());
+            return snapshots;
+        } catch (Exception | Error e) {
+            for (TableSnapshot taken : snapshots.values()) {
+                taken.close();
             }
             throw e;
         }
     }
 
-    private SnapshotFiles begin(Path table) throws IOException {
-        if (!Files.isDirectory(table, NOFOLLOW_LINKS)) {
-            throw new NotDirectoryException(table.toString());
-        }
+    private Map<TableName, TableSnapshot> take(List<LiveTable> tables) throws Exception {
         createTemporary();
-        Path links = Files.createTempDirectory(temporary, "");
-        return new SnapshotFiles(table, links, settings.excluded, settings.changedInPlace);
-    }
-
-    private Map<TableName, TableSnapshot> complete(Map<TableName, SnapshotFiles> begun) throws Exception {
-        Map<TableName, TableSnapshot> snapshots = new HashMap<>();
-        for (Map.Entry<TableName, SnapshotFiles> table : begun.entrySet()) {
-            SnapshotFiles files = table.getValue();
-            Path live = directory(table.getKey());
-            snapshots.put(table.getKey(), new DirectorySnapshot(live, files.links(), files.take(), fingerprint(live)));
+        try (SnapshotGroup group = new SnapshotGroup(settings, tables)) {
+            group.begin(temporary);
+            synchronized (this) {
+                return group.take();
+            }
         }
-        return snapshots;
-    }
-
-    private Optional<String> fingerprint(Path table) throws Exception {
-        Optional<Fingerprint> function = settings.fingerprint;
-        return function.isPresent() ? Optional.of(function.get().of(table)) : Optional.empty();
     }
 
     private void createTemporary() throws IOException {
@@ -241,52 +228,19 @@ public final class DirectoryTables implements BackupSource, RestoreTarget, Close
         }
     }
 
-    private synchronized <T> T withoutWrites(TableName table, Callable<T> action) throws Exception {
-        if (settings.writeLock.isPresent()) {
-            return locked(table, action);
-        }
-        settings.closer.run(table);
-        try {
-            return action.call();
-        } finally {
-            reopen(table);
-        }
-    }
-
-    /** Opens a table after a snapshot. Tries it twice, since nobody else does it. */
-    private void reopen(TableName table) throws Exception {
-        try {
-            settings.opener.run(table);
-        } catch (Exception | OutOfMemoryError e) {
-            LOG.warn("The host could not open table {} after a snapshot; one more attempt", table, e);
-            settings.opener.run(table);
-        }
-    }
-
-    /** Runs an action while this thread holds the host's lock, if there is one. */
-    private <T> T locked(TableName table, Callable<T> action) throws Exception {
-        Optional<Lock> lock = settings.writeLock.map(locks -> locks.apply(table));
-        lock.ifPresent(Lock::lock);
-        try {
-            return action.call();
-        } finally {
-            lock.ifPresent(Lock::unlock);
-        }
-    }
-
     @Override
     public synchronized boolean exists(TableName table) throws IOException {
-        return isDirectoryName(table) && Files.exists(directory(table), NOFOLLOW_LINKS);
+        return data.exists(table);
     }
 
     @Override
     public long usableBytes() throws IOException {
-        return Files.getFileStore(root).getUsableSpace();
+        return Files.getFileStore(data.root).getUsableSpace();
     }
 
     @Override
     public Path stage(RestoreId restore, TableName table, int shard) throws IOException {
-        directory(table); // Fails now rather than after the download.
+        data.directory(table); // Fails now rather than after the download.
         // Needed to remove the staged files. When they have filled the disk, no directory can be created.
         createTemporary();
         return staging.stage(restore, table, shard);
@@ -296,11 +250,11 @@ public final class DirectoryTables implements BackupSource, RestoreTarget, Close
     public synchronized void commit(StagedTable staged) throws Exception {
         TableName table = staged.table();
         if (staged.shards().size() != 1 || staged.shards().get(0).description().id() != 0) {
-            throw new IOException("shards of table " + table + ": "
+            throw new TableException("shards of table " + table + ": "
                     + staged.shards().size() + " (expected: one with the id 0, as DirectoryTables backs up)");
         }
         TableExchange exchange = exchange(staged.restore(), table);
-        locked(table, () -> {
+        live(table).locked(() -> {
             exchange.recover();
             if (!exchange.isDone()) {
                 replace(staged, exchange);
@@ -311,6 +265,11 @@ public final class DirectoryTables implements BackupSource, RestoreTarget, Close
 
     private void replace(StagedTable staged, TableExchange exchange) throws Exception {
         TableName table = staged.table();
+        Optional<String> obstacle = data.whyNotRestorable(table);
+        if (obstacle.isPresent()) { // The plan of the restore can be older than the obstacle.
+            throw new TableException(obstacle.get());
+        }
+        EmptyDirectories.create(staged);
         boolean replaces = exists(table);
         if (replaces) {
             if (!staged.replaces()) {
@@ -363,11 +322,13 @@ public final class DirectoryTables implements BackupSource, RestoreTarget, Close
             Files.move(place, removed, StandardCopyOption.ATOMIC_MOVE);
         }
         FileTree.delete(removed);
+        live(table).guard.release();
     }
 
     @Override
     public Optional<Map<Integer, String>> rehearse(StagedTable staged) throws Exception {
-        return fingerprint(staged.shards().get(0).directory()).map(found -> Map.of(0, found));
+        EmptyDirectories.create(staged);
+        return settings.fingerprintOf(staged.shards().get(0).directory()).map(found -> Map.of(0, found));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.outrigger.backup.directory;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.file.internal.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -18,6 +19,9 @@ public final class DirectoryTablesBuilder {
     final DirectoryTables.TableAction opener;
     Optional<Function<? super TableName, ? extends Lock>> writeLock = Optional.empty();
     Predicate<String> changedInPlace = file -> false;
+    Predicate<String> appendOnly = file -> false;
+    Optional<Predicate<String>> tables = Optional.empty();
+    Path process = Path.of("/proc/self"); // Tests stand in for other systems with another one.
     Predicate<String> excluded = file -> false;
     Optional<DirectoryTables.Fingerprint> fingerprint = Optional.empty();
     TableExchange.StepListener listener = TableExchange.StepListener.NONE;
@@ -29,11 +33,12 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Sets the lock that the host holds while it writes to a table, so that a snapshot does not close the table. A snapshot holds it while it
-     * links the files, and a restore while it closes, replaces and opens the table. It must be reentrant. Everything that the host has
-     * acknowledged must be in the files when the lock is free, not in buffers of the process.
+     * Sets the lock that the host holds while it writes to a table, also in the background. A snapshot then closes the table
+     * only if the host has a file locked or open for writing. A snapshot holds the lock while it takes the files, and a restore while it
+     * replaces the table. Both may close and open the table meanwhile, so it must be reentrant. Everything that the host has acknowledged
+     * must be in the files when the lock is free, not in buffers of the process.
      *
-     * <p>Default: none. Then a snapshot closes the table, links the files and opens it again.
+     * <p>Default: none. Then each snapshot closes the table, takes the files and opens it again.
      *
      * @param lockOf returns the lock of a table, which may not exist yet; one lock for all tables is fine
      */
@@ -43,8 +48,8 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Names the files that the host changes in place. A snapshot copies them while nobody writes. All others are linked: they may be created,
-     * deleted, replaced and appended to while a backup reads them. Default: none.
+     * Names the files that the host overwrites or locks. A snapshot always copies them. On Linux this is only needed for files that the host
+     * does not keep open; other systems do not tell what is open. Default: none.
      *
      * @param isChanged receives the path of a file within its table, with {@code /} as the separator
      */
@@ -54,10 +59,33 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Names files and directories that are not part of a backup, such as lock files. Default: none.
+     * Names the files whose bytes never change once they are written: the host only appends to them, renames or deletes them. A snapshot links
+     * them also if they are open for writing or new, unless they are locked or {@link #changedInPlace} names them too. Default: none; then
+     * this holds for files that are open for appending.
      *
-     * <p>If the host holds a {@link java.nio.channels.FileLock} on a file with content, it must name that file here: on POSIX systems, a
-     * process loses its locks on a file when it has read it. Empty files are not opened.
+     * @param isAppendOnly receives the path of a file within its table, with {@code /} as the separator
+     */
+    public DirectoryTablesBuilder appendOnly(Predicate<String> isAppendOnly) {
+        this.appendOnly = requireNonNull(isAppendOnly, "isAppendOnly");
+        return this;
+    }
+
+    /**
+     * Says which directories are tables. The others are neither backed up nor replaced. Default: all whose names do not begin with a dot.
+     *
+     * <p>{@code lost+found} and the directories that hold the state or a backup root are never tables. If the test is true for one of
+     * them, {@link #open} or {@code BackupsBuilder.open} throws an {@code IllegalArgumentException}.
+     *
+     * @param isTable receives the name of a directory in the root, which may not exist
+     */
+    public DirectoryTablesBuilder tables(Predicate<String> isTable) {
+        this.tables = Optional.of(requireNonNull(isTable, "isTable"));
+        return this;
+    }
+
+    /**
+     * Names files and directories that are not part of a backup, such as lock files. They are never opened, and do not close their
+     * table. Default: none.
      *
      * @param isExcluded receives the path of a file or directory within its table, with {@code /} as the separator
      */
@@ -75,6 +103,10 @@ public final class DirectoryTablesBuilder {
         return this;
     }
 
+    Optional<String> fingerprintOf(Path table) throws Exception {
+        return fingerprint.isPresent() ? Optional.of(fingerprint.get().of(table)) : Optional.empty();
+    }
+
     /** Sets a listener for the steps of a restore, which tests use to stop at each one. */
     DirectoryTablesBuilder stepListener(TableExchange.StepListener steps) {
         this.listener = steps;
@@ -89,8 +121,9 @@ public final class DirectoryTablesBuilder {
      *     versions, because it was created again before this call
      */
     public DirectoryTables open() throws IOException {
-        DirectoryTables tables = new DirectoryTables(this);
-        tables.recover();
-        return tables;
+        DurableFile.createDirectories(root);
+        DirectoryTables opened = new DirectoryTables(this, new DataDirectory(this));
+        opened.recover();
+        return opened;
     }
 }

@@ -1,221 +1,264 @@
 package dev.outrigger.backup.directory;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static dev.outrigger.backup.internal.host.TableException.quoted;
 
+import dev.outrigger.backup.directory.OpenFiles.Use;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.FileSystemException;
-import java.nio.file.FileVisitResult;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
- * The files of a snapshot: links in another directory, under numbers. Remembers how long each file is, because the host may append to it later.
- * Copies files that the host changes in place, and all files if the file system has no hard links.
+ * Takes the files of a table while the host does not write. The first rule that applies decides:
  *
- * <p>Does not follow symbolic links: a table that contains one cannot be backed up, unless the host excludes it. Used by one thread.
+ * <pre>
+ *   empty                                         not opened
+ *   locked                                        copied while the table is closed
+ *   open for writing, and not append-only         copied while the table is closed
+ *   named by changedInPlace                       copied; while the table is closed if the system does not tell what is open
+ *   named by appendOnly                           linked
+ *   mapped for writing                            copied
+ *   open for appending                            linked
+ *   changed recently                              copied
+ *   any other                                     linked
+ * </pre>
+ *
+ * <p>A file is also copied if it cannot be linked, or the last snapshot was stale. Used by one thread, once.
  */
-final class SnapshotFiles {
+final class SnapshotFiles extends TableVisitor {
 
-    private static final int COPY_BYTES = 64 << 10;
-
-    /** Java replaces bytes by it that are no character in the locale of the process. A restored file would get another name. */
-    private static final char UNREADABLE_CHARACTER = '\uFFFD';
-
-    private final Path table;
-    private final Path links;
-    private final Predicate<String> excluded;
-    private final Predicate<String> changedInPlace;
-    private final Map<Object, Integer> earlyLinks = new HashMap<>(); // numbers by the identity of the file
+    private final DirectoryTablesBuilder settings;
+    private final LiveTable table;
+    private final Links links;
+    private final SnapshotMoment moment;
+    private final Optional<OpenFiles> afterClosing;
     private final List<ShardFile> files = new ArrayList<>();
-    private int lastLink;
+    private final List<LiveFile> toCopy = new ArrayList<>();
+    private final List<Path> copies = new ArrayList<>();
 
-    /**
-     * @param table the directory of the table
-     * @param links an empty directory on the same file system
-     * @param excluded tells by the path within the table whether a file or directory is left out
-     * @param changedInPlace tells by the path within the table whether the host overwrites parts of a file
-     */
-    SnapshotFiles(Path table, Path links, Predicate<String> excluded, Predicate<String> changedInPlace) {
+    /** @param afterClosing what the host still has open; empty if the table is open */
+    SnapshotFiles(
+            DirectoryTablesBuilder settings,
+            LiveTable table,
+            Links links,
+            SnapshotMoment moment,
+            Optional<OpenFiles> afterClosing) {
+        super(table.directory, settings.excluded);
+        this.settings = settings;
         this.table = table;
         this.links = links;
-        this.excluded = excluded;
-        this.changedInPlace = changedInPlace;
+        this.moment = moment;
+        this.afterClosing = afterClosing;
     }
 
-    Path links() {
-        return links;
-    }
-
-    /**
-     * Links the files while the host writes. {@link #take} then finds most links, and takes a sixth of the time.
-     *
-     * @throws IOException if the table cannot be read
-     */
-    void linkEarly() throws IOException {
-        Files.walkFileTree(table, new TableVisitor() {
-            @Override
-            void visit(String name, Path file, BasicFileAttributes attributes) throws IOException {
-                if (attributes.fileKey() != null && attributes.isRegularFile() && tryLink(name, file)) {
-                    // The host may have replaced the file since its attributes were read.
-                    earlyLinks.put(identityOf(link(links, lastLink)), lastLink);
-                }
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException failure) {
-                return FileVisitResult.CONTINUE; // deleted meanwhile
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure) {
-                return FileVisitResult.CONTINUE;
-            }
-        });
-    }
-
-    private static Object identityOf(Path link) throws IOException {
-        return Files.readAttributes(link, BasicFileAttributes.class, NOFOLLOW_LINKS)
-                .fileKey();
-    }
-
-    /** Returns the files of the table, which nobody changes meanwhile. */
+    /** @throws TableInUseException if the table is open, and must be closed */
     List<ShardFile> take() throws IOException {
-        Files.walkFileTree(table, new TableVisitor() {
-            @Override
-            void visit(String name, Path file, BasicFileAttributes attributes) throws IOException {
-                if (!attributes.isRegularFile()) {
-                    throw new FileSystemException(
-                            file.toString(), null, "is a link or a device (expected: a file; others must be excluded)");
-                }
-                if (name.indexOf(UNREADABLE_CHARACTER) >= 0 && !isSameFile(file)) {
-                    throw new FileSystemException(
-                            file.toString(),
-                            null,
-                            "has a name that this process cannot read (expected: one in its locale, such as LC_ALL=C.UTF-8)");
-                }
-                files.add(take(name, file, attributes));
+        walk();
+        requireSpace();
+        try {
+            for (LiveFile file : toCopy) {
+                copy(file);
             }
-        });
+            for (int i = 0; i < toCopy.size(); i++) {
+                requireUnchanged(toCopy.get(i), copies.get(i));
+            }
+        } catch (TableInUseException e) {
+            for (Path copy : copies) { // The next attempt needs their space.
+                Files.deleteIfExists(copy);
+            }
+            throw e;
+        }
         return List.copyOf(files);
     }
 
-    private ShardFile take(String name, Path file, BasicFileAttributes attributes) throws IOException {
-        Path place = links; // so that the files of an open snapshot do not keep this object
-        long bytes = attributes.size();
-        if (bytes == 0) {
+    @Override
+    void visit(String name, Path path, BasicFileAttributes attributes) throws IOException {
+        requireStorable(name, path, attributes);
+        if (attributes.size() == 0) {
             // It may be a lock file. To open and close it would release the locks that this process has on it.
-            return new ShardFile(name, 0, InputStream::nullInputStream);
+            files.add(new ShardFile(name, 0, InputStream::nullInputStream));
+            return;
         }
-        // The host may have given the file this name after it was linked.
-        Integer early = changedInPlace.test(name) ? null : earlyLinks.get(attributes.fileKey());
-        if (early != null || tryLink(name, file)) {
-            int number = early != null ? early : lastLink;
-            long modified = attributes.lastModifiedTime().to(NANOSECONDS);
-            return new ShardFile(
-                    name, bytes, () -> new SnapshotInputStream(name, link(place, number), bytes, modified));
+        Use use = moment.open().of(attributes.fileKey());
+        boolean isInPlace = settings.changedInPlace.test(name);
+        boolean isDeclared = !isInPlace && settings.appendOnly.test(name);
+        if (afterClosing.isEmpty()) {
+            requireReadableWhileOpen(name, use, isInPlace, isDeclared);
+        } else if (afterClosing.get().of(attributes.fileKey()).locks()) {
+            throw new TableInUseException(
+                    name,
+                    "is still locked after its table was closed, and to read it would drop the lock"
+                            + " (expected: a closer that closes the file, or excluded for a lock file)");
         }
-        int number = ++lastLink;
-        copy(file, link(place, number), bytes);
-        return new ShardFile(name, bytes, () -> Files.newInputStream(link(place, number)));
+        boolean isOverwritten = isInPlace || (!isDeclared && (use.writes() || use.maps()));
+        LiveFile file = LiveFile.of(name, attributes, !isOverwritten && (isDeclared || use.appends()));
+        boolean isRecent = moment.isRecent(file);
+        boolean mayLink = !moment.copiesAll() && !use.locks() && !isOverwritten && (file.grows() || !isRecent);
+        OptionalInt link = mayLink ? links.link(path, file.identity()) : OptionalInt.empty();
+        if (link.isPresent()) {
+            addLinked(file, link.getAsInt(), file.grows() && (isRecent || !use.equals(Use.NONE)));
+        } else {
+            toCopy.add(file);
+        }
     }
 
-    /** Returns whether the text of a path names the same file: the character can also be a part of the name. */
-    private static boolean isSameFile(Path file) {
-        try {
-            return file.equals(file.getFileSystem().getPath(file.toString()));
-        } catch (InvalidPathException e) {
-            return false;
+    private void requireStorable(String name, Path path, BasicFileAttributes attributes) throws TableException {
+        if (!Names.isExact(table.directory.relativize(path))) {
+            throw new TableException("file: " + quoted(name) + " has a name that this process cannot read (expected: "
+                    + Names.LOCALE_REMEDY + " the file)");
+        }
+        if (name.indexOf('\\') >= 0) {
+            throw new TableException(
+                    "file: " + quoted(name) + " (expected: no backslash; rename the file, or name it with excluded)");
+        }
+        if (!attributes.isRegularFile()) {
+            throw new TableException("file: " + quoted(name)
+                    + " is a link, a socket or a device (expected: a regular file, or one that excluded names)");
         }
     }
 
-    /** Visits the files that are part of a backup. */
-    private abstract class TableVisitor extends SimpleFileVisitor<Path> {
-
-        abstract void visit(String name, Path file, BasicFileAttributes attributes) throws IOException;
-
-        @Override
-        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-            return !directory.equals(table) && excluded.test(nameOf(directory))
-                    ? FileVisitResult.SKIP_SUBTREE
-                    : FileVisitResult.CONTINUE;
+    private void requireReadableWhileOpen(String name, Use use, boolean isInPlace, boolean isDeclared)
+            throws TableInUseException {
+        if (use.locks()) {
+            throw new TableInUseException(
+                    name, "is locked. If it is only a lock file, excluded avoids this; for a database no setting does");
         }
+        if (use.writes() && !isDeclared) {
+            throw new TableInUseException(
+                    name,
+                    "is open for writing. appendOnly avoids this if it only grows, and excluded if it is not"
+                            + " needed; for a database no setting does");
+        }
+        if (isInPlace && !moment.open().isKnown()) {
+            throw new TableInUseException(
+                    name,
+                    "is named by changedInPlace, and this system does not tell whether it is locked."
+                            + " excluded avoids this if it is not needed");
+        }
+    }
 
-        @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            String name = nameOf(file);
-            if (!name.equals(TableExchange.ORIGIN) && !excluded.test(name)) {
-                visit(name, file, attributes);
+    @Override
+    void failed(String name, IOException failure) throws IOException {
+        if (failure instanceof TableException || failure instanceof ClosedByInterruptException) {
+            throw failure;
+        }
+        throw failure instanceof NoSuchFileException || failure instanceof EOFException
+                ? changed(name)
+                : LiveFile.unreadable(name, failure);
+    }
+
+    private TableInUseException changed(String name) {
+        return new TableInUseException(
+                name,
+                afterClosing.isPresent()
+                        ? "was changed while its table was closed (expected: nobody uses it then, also no other process,"
+                                + " or excluded names it)"
+                        : "was changed without the write lock. Background work that holds the lock avoids this,"
+                                + " and so does excluded if the file is not needed");
+    }
+
+    private void addLinked(LiveFile file, int number, boolean isActive) throws IOException {
+        OptionalLong ends = isActive
+                ? OptionalLong.of(read(file, in -> SnapshotInputStream.checksumOfEnds(in, file.bytes())))
+                : OptionalLong.empty();
+        // Local variables, so that the files of an open snapshot do not keep this object.
+        LiveTable live = table;
+        Path directory = links.directory;
+        files.add(new ShardFile(
+                file.name(),
+                file.bytes(),
+                () -> new SnapshotInputStream(live, file, Links.path(directory, number), ends)));
+    }
+
+    private void requireSpace() throws IOException {
+        long lengths = toCopy.stream().mapToLong(LiveFile::bytes).sum();
+        long allowed = lengths == 0 ? 0 : moment.copier().allowedBytes();
+        if (lengths <= allowed) {
+            return;
+        }
+        // Sparse files may fit all the same. Java does not tell how many blocks a file has.
+        for (LiveFile file : toCopy) {
+            long limit = allowed;
+            allowed -= read(file, in -> moment.copier().measure(in, file.bytes(), limit));
+            if (allowed < 0) {
+                throw moment.copier().noSpace(lengths);
             }
-            return FileVisitResult.CONTINUE;
         }
     }
 
-    /** Returns the path of a link. Paths are not stored, because there can be a million. */
-    private static Path link(Path links, int number) {
-        return links.resolve(Integer.toString(number));
-    }
-
-    private String nameOf(Path path) {
-        return table.relativize(path).toString().replace(path.getFileSystem().getSeparator(), "/");
-    }
-
-    /**
-     * Links a file under the next number, unless the host changes it in place. Some file systems have no hard links, and others limit their
-     * number.
-     */
-    private boolean tryLink(String name, Path file) {
-        if (changedInPlace.test(name)) {
-            return false;
-        }
-        try {
-            Files.createLink(link(links, lastLink + 1), file);
-            lastLink++;
+    private void copy(LiveFile file) throws IOException {
+        int number = links.nextNumber();
+        Path directory = links.directory;
+        copies.add(Links.path(directory, number));
+        read(file, in -> {
+            copy(file, in, Links.path(directory, number));
             return true;
-        } catch (UnsupportedOperationException | IOException e) {
-            return false;
+        });
+        files.add(new ShardFile(file.name(), file.bytes(), () -> Files.newInputStream(Links.path(directory, number))));
+    }
+
+    private void copy(LiveFile file, InputStream in, Path copy) throws IOException {
+        try {
+            moment.copier().copy(in, file.bytes(), copy);
+        } catch (EOFException | ClosedByInterruptException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new TableException(
+                    "file: " + quoted(file.name()) + " cannot be copied: " + TableException.reasonOf(e)
+                            + " (expected: a data directory that works and has space)",
+                    e);
         }
     }
 
-    /** Copies a file. Blocks of zeroes become holes, so that a sparse file needs no more space. */
-    private static void copy(Path file, Path copy, long bytes) throws IOException {
-        try (FileChannel in = FileChannel.open(file, READ);
-                FileChannel out = FileChannel.open(copy, CREATE_NEW, WRITE)) {
-            ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
-            while (in.read(buffer.clear()) >= 0) {
-                buffer.flip();
-                if (in.position() < bytes && isZero(buffer)) {
-                    out.position(in.position());
-                }
-                while (out.position() < in.position()) {
-                    out.write(buffer);
-                }
+    private void requireUnchanged(LiveFile file, Path copy) throws IOException {
+        try {
+            if (!file.grows() && file.isChanged(table.directory.resolve(file.name())) && !hasOnlyGrown(file, copy)) {
+                throw changed(file.name());
             }
+        } catch (IOException e) {
+            failed(file.name(), e);
         }
     }
 
-    private static boolean isZero(ByteBuffer buffer) {
-        for (int i = 0; i < buffer.limit(); i++) {
-            if (buffer.get(i) != 0) {
-                return false;
+    /** Another process may append to a file of a closed table, such as a log. In an open table, any change may belong to others. */
+    private boolean hasOnlyGrown(LiveFile file, Path copy) throws IOException {
+        return afterClosing.isPresent()
+                && Files.size(table.directory.resolve(file.name())) > file.bytes()
+                && read(file, in -> moment.copier().matches(in, file.bytes(), copy));
+    }
+
+    @FunctionalInterface
+    private interface Reading<T> {
+
+        T from(InputStream in) throws IOException;
+    }
+
+    private <T> T read(LiveFile file, Reading<T> reading) throws IOException {
+        try {
+            InputStream in = Files.newInputStream(table.directory.resolve(file.name()));
+            try {
+                return reading.from(in);
+            } finally {
+                if (afterClosing.isPresent()) {
+                    in.close();
+                } else {
+                    table.guard.close(in, file.identity(), file.grows()); // Readers of the host do not hold its lock.
+                }
             }
+        } catch (IOException e) {
+            failed(file.name(), e);
+            throw e;
         }
-        return true;
     }
 }

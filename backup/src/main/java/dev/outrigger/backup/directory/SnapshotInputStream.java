@@ -1,84 +1,113 @@
 package dev.outrigger.backup.directory;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
+import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.zip.CRC32C;
 
-/** Reads a linked file up to its length at the moment of the snapshot. */
+/** Reads a linked file up to its length at the moment of the snapshot, and fails if the host has changed these bytes. */
 final class SnapshotInputStream extends InputStream {
 
+    private static final int END_BYTES = 4096;
     private static final int MAX_CHECKS = 100;
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final InputStream in;
-    private final String name;
+    private final LiveTable table;
+    private final LiveFile file;
     private final Path link;
-    private final long bytes;
-    private final long modified;
-    private long remaining;
+    private final OptionalLong expectedEnds;
+    private final CRC32C ends = new CRC32C();
+    private long position;
+    private boolean isClosed;
 
-    /**
-     * @param name for messages
-     * @param bytes the length at the moment of the snapshot
-     * @param modified the time of the last change then, in nanoseconds
-     */
-    SnapshotInputStream(String name, Path link, long bytes, long modified) throws IOException {
-        this.in = Files.newInputStream(link);
-        this.name = name;
+    /** @param expectedEnds what {@link #checksumOfEnds} was at the moment of the snapshot, if it was taken */
+    SnapshotInputStream(LiveTable table, LiveFile file, Path link, OptionalLong expectedEnds) throws IOException {
+        try {
+            this.in = Files.newInputStream(link); // An interrupt does not close it, unlike a channel.
+        } catch (IOException e) {
+            throw LiveFile.unreadable(file.name(), e);
+        }
+        this.table = table;
+        this.file = file;
         this.link = link;
-        this.bytes = bytes;
-        this.modified = modified;
-        this.remaining = bytes;
+        this.expectedEnds = expectedEnds;
+    }
+
+    /** Returns a checksum of the first and the last bytes. It shows a log that was cut and has grown again, or has got another header. */
+    static long checksumOfEnds(InputStream in, long bytes) throws IOException {
+        CRC32C checksum = new CRC32C();
+        long head = Math.min(END_BYTES, bytes);
+        checksum.update(in.readNBytes((int) head));
+        in.skipNBytes(tailBegin(bytes) - head);
+        checksum.update(in.readNBytes((int) (bytes - tailBegin(bytes))));
+        return checksum.getValue();
+    }
+
+    private static long tailBegin(long bytes) {
+        return Math.max(Math.min(END_BYTES, bytes), bytes - END_BYTES);
     }
 
     @Override
     public int read() throws IOException {
-        int value = remaining > 0 ? in.read() : -1;
-        remaining -= value < 0 ? 0 : 1;
-        return value;
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override
     public int read(byte[] buffer, int offset, int length) throws IOException {
-        if (remaining == 0 && length > 0) {
+        if (position == file.bytes() && length > 0) {
             return -1;
         }
-        int count = in.read(buffer, offset, (int) Math.min(length, remaining));
-        remaining -= Math.max(0, count);
+        int count = in.read(buffer, offset, (int) Math.min(length, file.bytes() - position));
+        if (count < 0) {
+            throw stale();
+        }
+        if (expectedEnds.isPresent()) {
+            ends.update(buffer, offset, within(END_BYTES - position, count));
+            int beforeTail = within(Math.max(END_BYTES, tailBegin(file.bytes())) - position, count);
+            ends.update(buffer, offset + beforeTail, count - beforeTail);
+        }
+        position += count;
         return count;
     }
 
-    /**
-     * Closes the file.
-     *
-     * @throws FileSystemException if the file was changed and has not grown, so that the data that was read may be of several moments
-     */
+    private static int within(long bytes, int count) {
+        return (int) Math.max(0, Math.min(bytes, count));
+    }
+
+    /** @throws StaleSnapshotException if the file was read to its end, and the data may be of several moments */
     @Override
     public void close() throws IOException {
-        in.close();
-        boolean changed = isChanged();
-        // While the host appends, the time of the file changes before its length.
-        for (int checks = 1; changed && checks < MAX_CHECKS; checks++) {
-            LockSupport.parkNanos(CHECK_NANOS);
-            changed = isChanged();
+        if (isClosed) {
+            return;
         }
-        if (changed) {
-            throw new FileSystemException(
-                    name,
-                    null,
-                    "was changed in place during the backup (expected: files that only grow; see changedInPlace)");
+        isClosed = true;
+        // Not every file system changes the time of a file that is written through a mapping.
+        boolean isMapped = table.guard.close(in, file.identity(), file.grows()).maps() && !file.grows();
+        boolean hasOtherEnds = expectedEnds.isPresent() && expectedEnds.getAsLong() != ends.getValue();
+        if (position == file.bytes() && (isMapped || hasOtherEnds || isChanged())) {
+            throw stale();
         }
     }
 
     private boolean isChanged() throws IOException {
-        BasicFileAttributes now = Files.readAttributes(link, BasicFileAttributes.class);
-        return now.size() <= bytes && now.lastModifiedTime().to(NANOSECONDS) != modified;
+        boolean changed = file.isChanged(link);
+        // While the host appends, the time of the file changes before its length.
+        for (int checks = 1; changed && file.grows() && checks < MAX_CHECKS; checks++) {
+            LockSupport.parkNanos(CHECK_NANOS);
+            changed = file.isChanged(link);
+        }
+        return changed;
+    }
+
+    private StaleSnapshotException stale() {
+        table.isStale.set(true);
+        return new StaleSnapshotException(file.name());
     }
 }

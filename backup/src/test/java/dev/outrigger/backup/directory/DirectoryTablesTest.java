@@ -6,11 +6,9 @@ import static dev.outrigger.backup.directory.TestHost.stage;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.StagedTable;
@@ -59,7 +57,8 @@ class DirectoryTablesTest {
     @Test
     void aSnapshotStaysAsItWasWhileTheHostWrites() throws Exception {
         Path log = host.root.resolve("orders/1.log");
-        try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
+        DirectoryTables appending = host.builder().appendOnly("1.log"::equals).open();
+        try (TableSnapshot snapshot = appending.snapshot(ORDERS).orElseThrow()) {
             assertThat(host.open).containsExactly(ORDERS);
             assertThat(snapshot.exclusiveBytes()).hasValue(0);
             Files.writeString(log, " and more", APPEND);
@@ -98,7 +97,8 @@ class DirectoryTablesTest {
     @Test
     void aSnapshotIsOfOneMomentWhileTheHostHoldsItsLockToWrite() throws Exception {
         ReentrantLock lock = new ReentrantLock();
-        DirectoryTables locked = host.builder().writeLock(table -> lock).open();
+        DirectoryTables locked =
+                host.builder().writeLock(table -> lock).appendOnly(file -> true).open();
         AtomicBoolean stopped = new AtomicBoolean();
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
             while (!stopped.get()) {
@@ -232,14 +232,6 @@ class DirectoryTablesTest {
         }
     }
 
-    @Test
-    void aBackupFailsIfTheHostDoesNotSayThatAFileIsChangedInPlace() throws Exception {
-        try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
-            overwrite();
-            assertThatThrownBy(() -> read(snapshot)).hasMessageContaining("1.log: was changed in place");
-        }
-    }
-
     private void overwrite() throws IOException {
         Path log = host.root.resolve("orders/1.log");
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
@@ -253,7 +245,7 @@ class DirectoryTablesTest {
     void aLinkIsNotFollowed() throws Exception {
         host.write("elsewhere", "secret");
         Files.createSymbolicLink(host.root.resolve("orders/latest"), host.root.resolve("elsewhere"));
-        assertThatThrownBy(() -> tables.snapshot(ORDERS)).hasMessageContaining("orders/latest: is a link");
+        assertThatThrownBy(() -> tables.snapshot(ORDERS)).hasMessageContaining("'latest' is a link");
         assertThat(host.leftovers()).isEmpty();
 
         DirectoryTables others = host.builder().excluded("latest"::equals).open();
@@ -300,11 +292,14 @@ class DirectoryTablesTest {
         assertThat(tables.tables()).containsExactly(ORDERS);
     }
 
+    /** The plan of a restore can be older than this version. */
     @Test
-    void aBackupThatHasLostAndFoundAsATableIsRestored() throws Exception {
+    void aDirectoryThatIsNoTableIsNotReplaced() throws Exception {
         TableName lost = new TableName("lost+found");
-        tables.commit(stage(tables, "r1", lost, false, NEW));
-        assertThat(host.contents(lost)).isEqualTo(NEW);
+        host.write("lost+found/#12", "found");
+        assertThatThrownBy(() -> tables.commit(stage(tables, "r1", lost, true, NEW)))
+                .hasMessageContaining("'lost+found' is no table: it belongs to the file system");
+        assertThat(host.contents(lost)).containsOnlyKeys("#12");
     }
 
     @Test
@@ -415,15 +410,6 @@ class DirectoryTablesTest {
                 .open();
         others.snapshot(ORDERS).orElseThrow().close();
         assertThat(open).containsExactly(ORDERS);
-    }
-
-    @Test
-    void aHostWithBackupsAndJobsInItsDataDirectoryStarts() {
-        assertThatCode(() -> Backups.builder("node-1", "store", "1.0", tables, tables, host.root.resolve("ops"))
-                        .root("file://" + host.root.resolve("backups"))
-                        .open()
-                        .close())
-                .doesNotThrowAnyException();
     }
 
     @Test

@@ -3,13 +3,22 @@ package dev.outrigger.backup.directory;
 import static dev.outrigger.backup.directory.TestHost.ORDERS;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The host locks a file of its table, as RocksDB and Lucene do. On POSIX systems, closing the file once releases all locks of the process. */
@@ -33,6 +42,76 @@ class LockedTableTest {
             assertThat(isLockedForOthers(file)).isTrue();
         }
         assertThat(isLockedForOthers(file)).isFalse();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLockedFileWithContentKeepsItsLock() throws Exception {
+        TestFiles.write(directory.resolve("data/orders/app.db"), "pages");
+        Path file = directory.resolve("data/orders/app.db");
+        FileChannel[] database = {FileChannel.open(file, WRITE)};
+        database[0].lock();
+        Lock writeLock = new ReentrantLock();
+        DirectoryTables tables = DirectoryTables.builder(
+                        directory.resolve("data"), table -> database[0].close(), table -> {
+                            database[0] = FileChannel.open(file, WRITE);
+                            database[0].lock();
+                        })
+                .writeLock(table -> writeLock)
+                .changedInPlace(name -> name.endsWith(".db"))
+                .open();
+        try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
+            assertThat(TestHost.read(snapshot)).containsEntry("app.db", "pages");
+        }
+        assertThat(isLockedForOthers(file)).isTrue();
+        database[0].close();
+    }
+
+    /** As a host does that opens its database for each request. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLockThatComesAfterTheSnapshotStays() throws Exception {
+        TestHost host = new TestHost(directory.resolve("data"));
+        host.write("orders/app.db", "pages");
+        DirectoryTables tables = host.start(step -> {});
+        Path file = host.root.resolve("orders/app.db");
+        try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
+            host.openFile("orders/app.db", WRITE).lock();
+            assertThat(TestHost.read(snapshot)).containsEntry("app.db", "pages");
+        }
+        assertThat(isLockedForOthers(file)).isTrue();
+        assertThat(descriptorsBelow(host.root.resolve(".outrigger/temporary"))).isOne();
+
+        tables.snapshot(ORDERS).orElseThrow().close();
+        assertThat(descriptorsBelow(host.root.resolve(".outrigger/temporary"))).isZero();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileThatStaysLockedFailsItsTableAndKeepsItsLock() throws Exception {
+        TestHost host = new TestHost(directory.resolve("data"));
+        host.write("orders/LOCK", "4711");
+        DirectoryTables tables = host.start(step -> {});
+        Path file = host.root.resolve("orders/LOCK");
+        try (FileChannel channel = FileChannel.open(file, WRITE)) {
+            channel.lock();
+            assertThatThrownBy(() -> tables.snapshot(ORDERS))
+                    .hasMessageContainingAll("'LOCK' is still locked", "excluded");
+            assertThat(isLockedForOthers(file)).isTrue();
+        }
+        assertThat(host.open).containsExactly(ORDERS);
+    }
+
+    private static long descriptorsBelow(Path parent) throws IOException {
+        long count = 0;
+        for (Path descriptor : FileTree.list(Path.of("/proc/self/fd"))) {
+            try {
+                count += Files.readSymbolicLink(descriptor).startsWith(parent.toRealPath()) ? 1 : 0;
+            } catch (NoSuchFileException e) {
+                // Closed meanwhile, like the one of the listing.
+            }
+        }
+        return count;
     }
 
     private static boolean isLockedForOthers(Path file) throws IOException, InterruptedException {

@@ -11,11 +11,16 @@ import dev.outrigger.backup.spi.StagedTable.StagedShard;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +34,30 @@ final class TestHost {
 
     final Path root;
     final Set<TableName> open = new HashSet<>();
+    int closings;
+    private final List<Closeable> files = new ArrayList<>();
 
     TestHost(Path root) {
         this.root = root;
     }
 
     DirectoryTablesBuilder builder() {
-        return DirectoryTables.builder(root, open::remove, this::openTable);
+        return DirectoryTables.builder(root, this::closeTable, this::openTable);
+    }
+
+    private void closeTable(TableName table) throws IOException {
+        open.remove(table);
+        closings++;
+        for (Closeable file : files) {
+            file.close();
+        }
+    }
+
+    /** Opens a file until a table is closed. */
+    FileChannel openFile(String file, OpenOption... options) throws IOException {
+        FileChannel channel = FileChannel.open(root.resolve(file), options);
+        files.add(channel);
+        return channel;
     }
 
     /** Starts like a host does: first the library, then the tables. */
@@ -51,8 +73,10 @@ final class TestHost {
         assertThat(open.add(table)).as(table + " was closed").isTrue();
     }
 
+    /** Writes a file that was last changed long ago. */
     void write(String file, String content) throws IOException {
         TestFiles.write(root.resolve(file), content);
+        Files.setLastModifiedTime(root.resolve(file), FileTime.fromMillis(1_000_000_000_000L));
     }
 
     /** Returns the files of a table by path, without that of the library; none if it does not exist. */

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.archive;
 
-import java.io.IOException;
+import dev.outrigger.backup.internal.host.TableException;
 
 /** Thrown if the length of a file in a snapshot differs from the length that the host has reported. */
-public final class ChangedFileException extends IOException {
+public final class ChangedFileException extends TableException {
 
     private static final long serialVersionUID = 1L;
 

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.outrigger.backup.internal.disk.DiskSync;
 import dev.outrigger.backup.internal.disk.SyncingOutputStream;
+import dev.outrigger.backup.internal.host.TableException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -84,8 +85,10 @@ final class DirectoryDestination extends ArchiveDestination {
         try {
             return root.resolve(name);
         } catch (InvalidPathException e) {
-            throw new IOException(
-                    "name: " + EntryName.quoted(name) + " (expected: one that this file system knows)", e);
+            throw new TableException(
+                    "name: " + TableException.quoted(name)
+                            + " (expected: one that this file system knows; start the process with LC_ALL=C.UTF-8)",
+                    e);
         }
     }
 

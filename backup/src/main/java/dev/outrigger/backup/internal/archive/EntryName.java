@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.archive;
 
+import static dev.outrigger.backup.internal.host.TableException.quoted;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
@@ -13,7 +14,6 @@ record EntryName(String value) implements Comparable<EntryName> {
     private static final int MAX_BYTES = 4096;
     private static final int MAX_SEGMENT_BYTES = 255;
     private static final int MAX_CHARACTER_BYTES = 3; // of a char; a surrogate pair has four
-    private static final int MAX_QUOTED_CHARS = 120;
 
     /** @throws IllegalArgumentException if the path is malformed */
     EntryName {
@@ -59,24 +59,6 @@ record EntryName(String value) implements Comparable<EntryName> {
 
     static boolean isAscii(String text) {
         return text.chars().allMatch(c -> c <= 0x7f);
-    }
-
-    /** Returns an untrusted text for a message: in quotes, without control characters, and shortened. */
-    static String quoted(String text) {
-        StringBuilder shown = new StringBuilder("'");
-        text.codePoints().limit(MAX_QUOTED_CHARS).map(EntryName::printable).forEach(shown::appendCodePoint);
-        return shown.append(text.length() > MAX_QUOTED_CHARS ? "…'" : "'").toString();
-    }
-
-    private static int printable(int c) {
-        return switch (Character.getType(c)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR -> '?';
-            default -> c;
-        };
     }
 
     /** Compares code points. This is the order of the bytes in UTF-8. */

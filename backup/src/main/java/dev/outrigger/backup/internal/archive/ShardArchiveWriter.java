@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.archive;
 
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -61,7 +62,7 @@ public final class ShardArchiveWriter {
      *
      * @param files in any order; each path once
      * @return the lengths and hashes of the archive
-     * @throws IllegalArgumentException if a path is malformed, or occurs twice, or is both a file and a directory
+     * @throws TableException if a path is malformed, or occurs twice, or is both a file and a directory
      * @throws ChangedFileException if the length of a file is not the reported one
      * @throws IOException if a file cannot be read, or the stream cannot be written
      * @throws InterruptedException if the thread was interrupted
@@ -76,15 +77,19 @@ public final class ShardArchiveWriter {
         }
     }
 
-    private static List<ShardFile> sortByName(List<ShardFile> files) {
+    private static List<ShardFile> sortByName(List<ShardFile> files) throws TableException {
         List<ShardFile> sorted = files;
         if (!isSorted(files)) {
             sorted = new ArrayList<>(files);
             sorted.sort((one, other) -> EntryName.compare(one.path(), other.path()));
         }
         EntryNames names = new EntryNames();
-        for (ShardFile file : sorted) {
-            names.add(new EntryName(file.path()));
+        try {
+            for (ShardFile file : sorted) {
+                names.add(new EntryName(file.path()));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new TableException(e.getMessage() + "; rename the file, or leave it out of backups", e);
         }
         return sorted;
     }

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.archive.ChangedFileException;
-import dev.outrigger.backup.internal.create.BackupSnapshots.OpenTable;
 import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -13,21 +11,13 @@ import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.manifest.WriterIndex;
 import dev.outrigger.backup.internal.transfer.BackupCommit;
 import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.Interrupts;
 import dev.outrigger.backup.internal.transfer.JobControl;
 import dev.outrigger.backup.internal.transfer.JobStoppedException;
-import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -129,10 +119,12 @@ public final class BackupAttempt {
     private BackupOutcome writeLocked(BackupLock lock) throws IOException, BackupConflictException {
         try {
             writerIndex.add(context.writer(), lock.sequence(), request.id());
-            List<ManifestTable> tables = writeTables(lock);
+            BackupTables writer =
+                    new BackupTables(context, cluster, request, store, lock, snapshots, control, attemptId);
+            List<ManifestTable> tables = writer.write();
             if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
                 abort();
-                return new BackupOutcome(request.id(), tables);
+                return new BackupOutcome(request.id(), tables, snapshots.warnings());
             }
             snapshots.writtenObjects().requireUnchanged(store, context.parallelShards());
             control.throwIfStopped();
@@ -202,7 +194,7 @@ public final class BackupAttempt {
             snapshots.writtenObjects().removeUnused(store, decided);
         }
         if (decided.token().equals(request.token()) && decided.status().isBackup()) {
-            return new BackupOutcome(request.id(), inRequestedOrder(decided.tables()));
+            return new BackupOutcome(request.id(), inRequestedOrder(decided.tables()), snapshots.warnings());
         }
         throw conflict("it is " + describe(decided));
     }
@@ -219,132 +211,6 @@ public final class BackupAttempt {
             case DELETED -> "a backup that was deleted";
             case ABORTED -> "a backup that was aborted; request a new one instead of trying its job again";
         };
-    }
-
-    private List<ManifestTable> writeTables(BackupLock lock) throws IOException, BackupConflictException {
-        control.throwIfStopped(); // A canceled job only has to clean up.
-        List<TableName> requested = requestedTables();
-        BackupSize size = new BackupSize(requested, control);
-        Map<TableName, ManifestTable> kept = completedTables(requested, lock);
-        kept.values()
-                .forEach(table ->
-                        size.add(table.name(), table.rawBytes(), table.shards().size()));
-        if (cluster.isEmpty()) {
-            snapshots.openTogether(
-                    requested.stream().filter(table -> !kept.containsKey(table)).toList(), context);
-            snapshots.listed().forEach(size::add);
-        }
-        List<ManifestTable> tables = new ArrayList<>();
-        for (TableName table : requested) {
-            control.throwIfStopped();
-            ManifestTable written = kept.containsKey(table) ? kept.get(table) : backUpTable(table, lock, size);
-            snapshots.close(written);
-            tables.add(written);
-            size.add(table, 0, 0); // It has failed if its size is still unknown.
-        }
-        control.phase("committing", 0, 0);
-        return tables;
-    }
-
-    private List<TableName> requestedTables() throws IOException {
-        if (!request.tables().isEmpty()) {
-            return request.tables().stream().distinct().toList();
-        }
-        try {
-            List<TableName> all = cluster.isPresent()
-                    ? cluster.get().tables()
-                    : context.source().tables();
-            return all.stream().sorted().distinct().toList();
-        } catch (IOException | RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IOException("the tables cannot be listed", e);
-        }
-    }
-
-    /** Returns the requested tables that earlier attempts have completed, if all their files are intact. */
-    private Map<TableName, ManifestTable> completedTables(List<TableName> requested, BackupLock lock)
-            throws IOException {
-        ResumedTableVerifier verifier = new ResumedTableVerifier(request.id(), store, context, control);
-        Map<TableName, ManifestTable> kept = new HashMap<>();
-        for (ManifestTable table : lock.completedTables()) {
-            control.throwIfStopped();
-            if (requested.contains(table.name()) && isComplete(table, verifier)) {
-                kept.put(table.name(), table);
-            }
-        }
-        return kept;
-    }
-
-    /** Tells whether the files of a table need not be written. Reads them if another process has written them. */
-    private boolean isComplete(ManifestTable table, ResumedTableVerifier verifier) throws IOException {
-        if (snapshots.hasCompleted(table)) {
-            control.phase(
-                    "table " + table.name(), table.rawBytes(), table.shards().size());
-            return true;
-        }
-        // If the snapshot is open, the last attempt has not seen that it completed the table. It writes the metadata
-        // again.
-        return !snapshots.isOpen(table.name()) && verifier.isIntact(table, snapshots.writtenObjects());
-    }
-
-    private ManifestTable backUpTable(TableName table, BackupLock lock, BackupSize size)
-            throws IOException, BackupConflictException {
-        TableBackup tableBackup = new TableBackup(
-                context, names, store, lock, snapshots.writtenObjects(), control, request.requestedAt());
-        try {
-            return cluster.isPresent()
-                    ? cluster.get()
-                            .write(
-                                    table,
-                                    new TableWriter.Attempt(
-                                            request, attemptId, tableBackup, snapshots.writtenObjects(), size, control))
-                    : backUpLocally(table, tableBackup, size);
-        } catch (JobStoppedException | BackupConflictException e) {
-            throw e;
-        } catch (StoreFullException e) {
-            return failTable(table, lock, e);
-        } catch (StoreException | OutOfMemoryError e) {
-            throw e; // This says nothing about the table. The next attempt continues.
-        } catch (Exception | Error e) { // A bad block of a mapped file is an InternalError.
-            return failTable(table, lock, e);
-        }
-    }
-
-    private ManifestTable backUpLocally(TableName table, TableBackup tableBackup, BackupSize size) throws Exception {
-        Optional<OpenTable> open = snapshots.open(table, context);
-        if (open.isEmpty()) {
-            return ManifestTable.failed(table, "there is no such table");
-        }
-        size.add(open.get().files());
-        return tableBackup.write(open.get());
-    }
-
-    private ManifestTable failTable(TableName table, BackupLock lock, Throwable e) throws IOException {
-        Interrupts.throwIfInterrupted(e);
-        LOG.warn("Backup {}: table {} failed", request.id(), table, e);
-        control.log("table " + table + " failed: " + describe(e));
-        ManifestTable failed = ManifestTable.failed(table, describe(e));
-        if (cluster.isEmpty()) { // Members use their files again in the next attempt, even if this one is only paused.
-            List<ObjectName> files = lock.ownFiles(table);
-            // The store may fail while it removes them. Then the next attempt must not count on any of them.
-            snapshots.writtenObjects().forget(files);
-            snapshots.close(failed);
-            lock.remove(files);
-        }
-        return failed;
-    }
-
-    /** Returns a failure's text for clients. It contains no path of this machine; the log has the details. */
-    private static String describe(Throwable failure) {
-        if (failure instanceof StoreFullException) {
-            return "there is no space left at the location";
-        }
-        return failure instanceof ChangedFileException
-                        || failure instanceof MemberFailedException
-                        || failure instanceof TooManyShardsException
-                ? String.valueOf(failure.getMessage())
-                : "the table could not be read; the log has more";
     }
 
     private Manifest newManifest(List<ManifestTable> tables, long sequence) {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.transfer.BackupContext;
@@ -13,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,13 @@ public final class BackupSnapshots implements AutoCloseable {
     private final Map<TableName, OpenTable> open = new HashMap<>();
     private final Set<ManifestTable> completed = new HashSet<>();
     private final WrittenObjects writtenObjects = new WrittenObjects();
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    /** The tables whose snapshots are of one moment, and those among them that the host could not take. */
+    private final Set<TableName> together = new LinkedHashSet<>();
+
+    private final Map<TableName, TableException> failed = new HashMap<>();
+    private final Set<TableName> retaken = new HashSet<>();
 
     /**
      * The snapshot of a table that is not complete.
@@ -48,9 +57,12 @@ public final class BackupSnapshots implements AutoCloseable {
      * other tables are from another moment anyway.
      */
     void openTogether(List<TableName> tables, BackupContext context) throws IOException {
-        if (tables.size() < 2 || !open.isEmpty() || !completed.isEmpty()) {
-            return;
+        if (tables.size() > 1 && open.isEmpty() && completed.isEmpty()) {
+            takeTogether(tables, context);
         }
+    }
+
+    private void takeTogether(List<TableName> tables, BackupContext context) throws IOException {
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         Map<TableName, TableSnapshot> taken;
         try {
@@ -62,10 +74,13 @@ public final class BackupSnapshots implements AutoCloseable {
             LOG.warn("The host could not take the snapshots of all tables together; each table gets its own", e);
             return;
         }
+        together.addAll(taken.keySet());
         List<Throwable> failures = new ArrayList<>();
         for (Map.Entry<TableName, TableSnapshot> table : taken.entrySet()) {
             try {
                 add(table.getKey(), table.getValue(), now, context.parallelShards());
+            } catch (TableException e) {
+                failed.put(table.getKey(), e); // Another snapshot would be of another moment.
             } catch (Exception | Error e) {
                 LOG.warn("The files of table {} could not be listed; it gets another snapshot", table.getKey(), e);
                 failures.add(e);
@@ -81,6 +96,9 @@ public final class BackupSnapshots implements AutoCloseable {
 
     /** Returns the snapshot of a table, which is taken unless that was done before; empty if the table does not exist. */
     Optional<OpenTable> open(TableName table, BackupContext context) throws Exception {
+        if (failed.containsKey(table)) {
+            throw failed.get(table);
+        }
         if (!open.containsKey(table)) {
             Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
             Optional<TableSnapshot> snapshot = context.source().snapshot(table);
@@ -100,6 +118,35 @@ public final class BackupSnapshots implements AutoCloseable {
                 close(snapshot);
             }
         }
+    }
+
+    boolean canRetake(TableName table) {
+        return !retaken.contains(table);
+    }
+
+    /** Replaces a stale snapshot, and all that were taken with it. Returns their tables, which must be written again. */
+    List<TableName> retake(TableName stale, BackupContext context) throws IOException {
+        List<TableName> tables =
+                together.contains(stale) ? together.stream().sorted().toList() : List.of(stale);
+        for (TableName table : tables) {
+            Optional.ofNullable(open.remove(table)).ifPresent(closed -> close(closed.snapshot()));
+            failed.remove(table);
+            retaken.add(table);
+        }
+        completed.removeIf(table -> tables.contains(table.name()));
+        if (tables.size() > 1) {
+            takeTogether(tables, context);
+        }
+        return tables;
+    }
+
+    /** Remembers something that the job's result must say. Returns false if it is known. */
+    boolean addWarning(String warning) {
+        return warnings.add(warning);
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** Closes a snapshot. Only logs a failure, because the data that was read is correct. */

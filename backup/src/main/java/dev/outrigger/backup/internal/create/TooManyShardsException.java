@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.create;
 
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
 import dev.outrigger.backup.spi.TableName;
-import java.io.IOException;
 
 /** Thrown before a table is written whose shards do not fit into the manifest. */
-final class TooManyShardsException extends IOException {
+final class TooManyShardsException extends TableException {
 
     private static final long serialVersionUID = 1L;
 

@@ -10,6 +10,7 @@ import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskResult;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,9 @@ import java.util.function.Function;
 
 /** Writes the JSON documents of responses about backups and restores. */
 public final class BackupJson {
+
+    /** So that they leave room for the tables in the record of a job. */
+    private static final int MAX_WARNINGS = 20;
 
     private BackupJson() {}
 
@@ -27,7 +31,8 @@ public final class BackupJson {
                 job,
                 outcome.tables().stream().map(TableResult::of).toList(),
                 outcome.status(),
-                Optional.empty());
+                outcome.tables().isEmpty() ? Optional.of(outcome.failure()) : Optional.empty(),
+                outcome.warnings());
     }
 
     /**
@@ -44,23 +49,40 @@ public final class BackupJson {
                         .map(table -> new TableResult(table, "failed", reason, Optional.empty()))
                         .toList(),
                 "failed",
-                reason.filter(text -> tables.isEmpty()));
+                reason.filter(text -> tables.isEmpty()),
+                List.of());
     }
 
     /** Returns the document of a backup whose job has not ended. */
     static byte[] running(BackupId id, TaskId job) {
-        return backup(id, job, List.of(), "running", Optional.empty());
+        return backup(id, job, List.of(), "running", Optional.empty(), List.of());
     }
 
     private static byte[] backup(
-            BackupId id, TaskId job, List<TableResult> tables, String status, Optional<String> error) {
+            BackupId id,
+            TaskId job,
+            List<TableResult> tables,
+            String status,
+            Optional<String> error,
+            List<String> warnings) {
         return truncateTables(
                 tables,
                 lines -> JsonWriter.object(json -> {
                     json.field("backup_id", id.clientId()).field("job_id", job.value());
                     write(json, lines, tables.size(), status);
                     error.ifPresent(text -> json.field("error", text));
+                    if (!warnings.isEmpty()) {
+                        json.strings("warnings", first(warnings));
+                    }
                 }));
+    }
+
+    private static List<String> first(List<String> warnings) {
+        List<String> first = new ArrayList<>(warnings.subList(0, Math.min(MAX_WARNINGS, warnings.size())));
+        if (first.size() < warnings.size()) {
+            first.add("the log has " + (warnings.size() - first.size()) + " more");
+        }
+        return first;
     }
 
     /** Returns the job of a backup: {@code {backup_id, job_id, status}}. */

@@ -132,7 +132,7 @@ public final class BackupTask implements TaskHandler {
         String document = new String(BackupJson.outcome(outcome, context.task().id()), UTF_8);
         if (outcome.status().equals("failed")) {
             context.save(SavedOutcome.ended(document));
-            throw failed(request, "no table could be backed up");
+            throw failed(request, outcome.failure());
         }
         metrics.backup().recordEnd(outcome.status(), request.requestedAt());
         committed.accept(location(request));

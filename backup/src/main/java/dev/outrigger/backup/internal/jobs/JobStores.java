@@ -8,6 +8,7 @@ import dev.outrigger.task.internal.TaskStore;
 import dev.outrigger.task.internal.TaskStoreException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,17 @@ import java.util.Optional;
  */
 public record JobStores(TaskStore tasks, MonitoredPlanStore plans) implements AutoCloseable {
 
+    /** The directory for the parts of large uploads, below the state directory. */
+    public static final String PARTS = "parts";
+
+    private static final String TASKS = "tasks";
+    private static final String PLANS = "plans";
+
+    /** Returns the directories below the state directory. */
+    public static List<Path> directories(Path state) {
+        return List.of(state.resolve(TASKS), state.resolve(PLANS), state.resolve(PARTS));
+    }
+
     /**
      * Opens the stores below a directory. Only one process can have them open.
      *
@@ -25,9 +37,9 @@ public record JobStores(TaskStore tasks, MonitoredPlanStore plans) implements Au
      * @throws IOException if a store cannot be opened, or another process uses it
      */
     public static JobStores open(Path state, Optional<PlanStore> hostPlans) throws IOException {
-        TaskStore tasks = openTasks(state.resolve("tasks"));
+        TaskStore tasks = openTasks(state.resolve(TASKS));
         try {
-            PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve("plans"));
+            PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
             return new JobStores(tasks, new MonitoredPlanStore(plans));
         } catch (IOException | RuntimeException e) {
             tasks.close();

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.maintenance.BackupCatalog;
 import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.maintenance.CompletedRehearsal;
@@ -31,6 +32,7 @@ import dev.outrigger.task.internal.TaskQueue;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -170,8 +172,9 @@ public final class RehearsalTask extends MaintenanceTask {
         List<VerificationName> earlier = new VerificationRecords(store).of(backup.id());
         BackupVerifier verifier = new BackupVerifier(backupContext, store, control);
         long compared = 0;
+        List<ManifestTable> tables = restorable(smallestFirst(backup), control);
         control.total(backup.rawBytes(), backup.shardCount());
-        for (ManifestTable table : smallestFirst(backup)) {
+        for (ManifestTable table : tables) {
             control.phase(
                     "table " + table.name(), table.rawBytes(), table.shards().size());
             BackupTable source = new BackupTable(location.toString(), backup.id(), table.name());
@@ -194,6 +197,26 @@ public final class RehearsalTask extends MaintenanceTask {
         metrics.rehearsals().record(location, proven);
         control.recordRate(storeAccess.readRates(), location, true);
         return result(backup, BY_RESTORE, compared);
+    }
+
+    /** Returns the tables that a restore would not skip. Fails where that would fail, which shows only when it replaces a table. */
+    private List<ManifestTable> restorable(List<ManifestTable> tables, TaskControl control)
+            throws IOException, RejectedRequestException {
+        TableLayout layout = TableLayout.of(backupContext.source());
+        List<ManifestTable> restorable = new ArrayList<>();
+        for (ManifestTable table : tables) {
+            Optional<String> noTable = layout.whyNoTable(table.name());
+            if (noTable.isPresent()) {
+                control.log(table.name() + " is skipped, since it is no table here: " + noTable.get());
+                continue;
+            }
+            Optional<String> obstacle = layout.whyNotRestorable(table.name());
+            if (obstacle.isPresent()) {
+                throw new RejectedRequestException(Reason.CONFLICT, obstacle.get());
+            }
+            restorable.add(table);
+        }
+        return restorable;
     }
 
     private void write(CompletedRehearsal proven, ObjectStore store) {

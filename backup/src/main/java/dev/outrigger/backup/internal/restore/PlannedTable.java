@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param source the name of the table in the backup
  * @param target the name of the table after the restore
  * @param state of the table, the same for all members
- * @param error why the table failed, for people
+ * @param error why the table failed, or is skipped although the request does not say so; for people
  * @param shards the ids of all shards; none in plans of the first layout, until the restore continues
  * @param bytes the length of all shards after unpacking; 0 in plans of earlier versions
  * @param members the progress of each member that has started
@@ -51,6 +51,10 @@ public record PlannedTable(
     PlannedTable withShardsOf(ManifestTable backup) {
         Set<Integer> ids = backup.shards().stream().map(ManifestShard::id).collect(Collectors.toSet());
         return new PlannedTable(source, target, state, error, ids, backup.rawBytes(), members);
+    }
+
+    PlannedTable skipped(String reason) {
+        return new PlannedTable(source, target, TableState.SKIPPED, Optional.of(reason), shards, bytes, members);
     }
 
     /** Returns a copy that has failed. A settled table stays as it is. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.restore;
 
+import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -32,6 +33,7 @@ public final class RestorePlanner {
     private final StoredManifests manifests;
 
     private final LocalShards localShards;
+    private final TableLayout layout;
 
     /**
      * Creates a planner for a member of a cluster.
@@ -42,6 +44,7 @@ public final class RestorePlanner {
         this.context = context;
         this.store = store;
         this.localShards = local;
+        this.layout = TableLayout.of(context.target());
         this.manifests = new StoredManifests(store, context.signer());
     }
 
@@ -185,10 +188,23 @@ public final class RestorePlanner {
             }
             Set<Integer> shards =
                     source.shards().stream().map(ManifestShard::id).collect(Collectors.toSet());
-            tables.add(
-                    PlannedTable.of(source.name(), target, state(request.mode(), target), shards, source.rawBytes()));
+            Optional<String> noTable = target.equals(source.name()) ? layout.whyNoTable(target) : Optional.empty();
+            TableState state = noTable.isPresent() ? TableState.SKIPPED : state(request.mode(), target);
+            if (state == TableState.STAGING) {
+                requireRestorable(target);
+            }
+            PlannedTable planned = PlannedTable.of(source.name(), target, state, shards, source.rawBytes());
+            tables.add(noTable.map(why -> planned.skipped("it is no table here: " + why))
+                    .orElse(planned));
         }
         return tables;
+    }
+
+    private void requireRestorable(TableName target) throws IOException, RejectedRequestException {
+        Optional<String> obstacle = layout.whyNotRestorable(target);
+        if (obstacle.isPresent()) {
+            throw new RejectedRequestException(Reason.CONFLICT, obstacle.get());
+        }
     }
 
     private TableState state(RestoreMode mode, TableName target) throws Exception {

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.restore;
 
 import dev.outrigger.backup.internal.archive.CorruptArchiveException;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
@@ -74,7 +75,8 @@ public final class TableRehearsal {
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
             LOG.warn("Rehearsal {}: table {} could not be restored beside the live tables", id, table.name(), e);
-            throw failed("it could not be restored beside the live tables; the log has more");
+            throw failed(
+                    TableException.describe(e, "it could not be restored beside the live tables; the log has more"));
         } finally {
             remove(table.name());
             context.priority().rehearsalEnds();

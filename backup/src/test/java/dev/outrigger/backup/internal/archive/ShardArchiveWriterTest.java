@@ -6,6 +6,7 @@ import static dev.outrigger.backup.internal.archive.TestArchive.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -89,16 +90,16 @@ class ShardArchiveWriterTest {
                 "a\u007f"
             })
     void aNameThatNoReaderWouldTakeIsRefusedAtOnce(String name) {
-        assertThatThrownBy(() -> write(file(name, 1))).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> write(file("x".repeat(256), 1))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> write(file(name, 1))).isInstanceOf(TableException.class);
+        assertThatThrownBy(() -> write(file("x".repeat(256), 1))).isInstanceOf(TableException.class);
     }
 
     @Test
     void conflictingNamesAreRefusedAtOnce() {
-        assertThatThrownBy(() -> write(file("a", 1), file("a", 1))).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> write(file("a", 1), file("a/b", 1))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> write(file("a", 1), file("a", 1))).isInstanceOf(TableException.class);
+        assertThatThrownBy(() -> write(file("a", 1), file("a/b", 1))).isInstanceOf(TableException.class);
         assertThatThrownBy(() -> write(file("a/b", 1), file("a-b", 1), file("a", 1), file("a-", 1)))
-                .isInstanceOf(IllegalArgumentException.class);
+                .isInstanceOf(TableException.class);
     }
 
     @ParameterizedTest

@@ -51,6 +51,8 @@ class ArchitectureTest {
             backup.internal.cluster: backup
             backup.internal.create: backup.internal.cluster backup.internal.jobs
             backup.internal.disk: backup.internal.archive backup.store
+            backup.internal.host: backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create \
+                backup.internal.jobs backup.internal.restore
             backup.internal.jobs: backup backup.internal.cluster
             backup.internal.maintenance: backup backup.internal.jobs
             backup.internal.manifest: backup backup.internal.cluster backup.internal.create backup.internal.jobs \
@@ -62,7 +64,7 @@ class ArchitectureTest {
             backup.peer: backup
             backup.spi: backup backup.location backup.peer backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.manifest backup.internal.restore backup.internal.transfer \
-                backup.store
+                backup.internal.host backup.store
             backup.store: backup backup.internal.cluster backup.internal.create backup.internal.jobs backup.internal.maintenance \
                 backup.internal.manifest backup.internal.restore backup.internal.transfer backup.spi
             cluster: backup backup.peer backup.internal.cluster backup.internal.restore backup.spi cluster.internal netty ops ops.cluster ops.health
@@ -77,7 +79,7 @@ class ArchitectureTest {
                 netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.jobs ops.scrape
             http.auth: http netty
             http.internal: http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health ops.scrape
-            json: backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
+            json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.manifest backup.internal.restore cluster.internal http openapi \
                 ops.admin ops.cluster ops.health ops.jobs ops.scrape schema secrets task task.internal
             library: backup netty

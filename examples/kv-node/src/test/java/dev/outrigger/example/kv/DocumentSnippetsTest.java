@@ -67,7 +67,10 @@ class DocumentSnippetsTest {
     }
 
     static Stream<String> hostSnippets() {
-        return snippetsOf(ROOT.resolve(HOSTS)).map(Snippet::code);
+        return Stream.concat(
+                        snippetsOf(ROOT.resolve(HOSTS)),
+                        snippetsOf(ROOT.resolve("docs/directories.md")).filter(Snippet::isRecipe))
+                .map(Snippet::code);
     }
 
     static Stream<Snippet> snippets() throws IOException {
@@ -77,7 +80,7 @@ class DocumentSnippetsTest {
                     .toList();
             return documents.stream()
                     .flatMap(DocumentSnippetsTest::snippetsOf)
-                    .filter(snippet -> !snippet.className().equals("LogStoreSidecar"));
+                    .filter(snippet -> !snippet.isRecipe() && !snippet.className().equals("LogStoreSidecar"));
         }
     }
 
@@ -96,6 +99,11 @@ class DocumentSnippetsTest {
     }
 
     record Snippet(String document, String code) {
+
+        /** Tells whether it is a method of the test with real storage engines. */
+        boolean isRecipe() {
+            return code.startsWith("static DirectoryTablesBuilder ");
+        }
 
         String className() {
             Matcher declaration = CLASS.matcher(code);

@@ -1,0 +1,100 @@
+package dev.outrigger.backup.directory;
+
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.outrigger.backup.internal.host.TableException;
+import java.io.EOFException;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** Copies files for the snapshots of one moment, and leaves the host space to write. Used by one thread. */
+final class FileCopier {
+
+    private static final int BLOCK_BYTES = 64 << 10;
+
+    /** This part of the volume stays free, or half of what is free now if that is less. */
+    private static final int RESERVE = 10;
+
+    private final byte[] block = new byte[BLOCK_BYTES];
+    private final byte[] zeroes = new byte[BLOCK_BYTES];
+    private final File volume;
+    private final long reserveBytes;
+
+    /** @param directory on the volume of the copies. Not a {@code FileStore}, which some containers do not have */
+    FileCopier(Path directory) {
+        this.volume = new File(directory.toString());
+        this.reserveBytes = Math.min(volume.getTotalSpace() / RESERVE, volume.getUsableSpace() / 2);
+    }
+
+    /** Returns how many bytes copies may use now. */
+    long allowedBytes() {
+        return volume.getTotalSpace() == 0 ? Long.MAX_VALUE : Math.max(0, volume.getUsableSpace() - reserveBytes);
+    }
+
+    TableException noSpace(long bytes) {
+        return new TableException("space: " + allowedBytes() + " bytes for copies beside the " + reserveBytes
+                + " that stay free (expected: up to " + bytes
+                + "; free some space, or name the files that only grow with appendOnly)");
+    }
+
+    /** Returns how much space a copy needs. Stops reading when that is more than the limit. */
+    long measure(InputStream in, long bytes, long limit) throws IOException {
+        long needed = 0;
+        for (long position = 0; position < bytes && needed <= limit; position += BLOCK_BYTES) {
+            int length = read(in, bytes - position);
+            needed += isZero(length) ? 0 : length;
+        }
+        return needed;
+    }
+
+    /**
+     * Copies the beginning of a file. Blocks of zeroes become holes, so that a sparse file needs no more space.
+     *
+     * @throws EOFException if the file is shorter
+     */
+    void copy(InputStream in, long bytes, Path copy) throws IOException {
+        try (FileChannel out = FileChannel.open(copy, CREATE_NEW, WRITE)) {
+            for (long position = 0; position < bytes; position += BLOCK_BYTES) {
+                int length = read(in, bytes - position);
+                if (position + length == bytes || !isZero(length)) {
+                    ByteBuffer buffer = ByteBuffer.wrap(block, 0, length);
+                    while (buffer.hasRemaining()) {
+                        out.write(buffer, position + buffer.position());
+                    }
+                }
+            }
+        }
+    }
+
+    /** Tells whether a file still begins with the bytes of its copy. */
+    boolean matches(InputStream in, long bytes, Path copy) throws IOException {
+        try (InputStream copied = Files.newInputStream(copy)) {
+            for (long position = 0; position < bytes; position += BLOCK_BYTES) {
+                int length = read(in, bytes - position);
+                if (!Arrays.equals(block, 0, length, copied.readNBytes(length), 0, length)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    private int read(InputStream in, long remaining) throws IOException {
+        int length = (int) Math.min(BLOCK_BYTES, remaining);
+        if (in.readNBytes(block, 0, length) < length) {
+            throw new EOFException();
+        }
+        return length;
+    }
+
+    private boolean isZero(int length) {
+        return Arrays.equals(block, 0, length, zeroes, 0, length);
+    }
+}

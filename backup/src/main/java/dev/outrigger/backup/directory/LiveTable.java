@@ -1,0 +1,79 @@
+package dev.outrigger.backup.directory;
+
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.log.Log;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+
+/** A table that the host may have open: stops its writes, and knows what one snapshot tells the next. Safe for use by many threads. */
+final class LiveTable {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    final TableName name;
+    final Path directory;
+    final LockGuard guard;
+
+    /** Whether a linked file of the last snapshot was changed, so that the next one copies all files. */
+    final AtomicBoolean isStale = new AtomicBoolean();
+
+    private final DirectoryTablesBuilder settings;
+    private final AtomicBoolean isClosingExplained = new AtomicBoolean();
+
+    LiveTable(TableName name, Path directory, LockGuard guard, DirectoryTablesBuilder settings) {
+        this.name = name;
+        this.directory = directory;
+        this.guard = guard;
+        this.settings = settings;
+    }
+
+    /** Runs an action while this thread holds the host's lock, if there is one. */
+    <T> T locked(Callable<T> action) throws Exception {
+        Optional<Lock> lock = settings.writeLock.map(locks -> locks.apply(name));
+        lock.ifPresent(Lock::lock);
+        try {
+            return action.call();
+        } finally {
+            lock.ifPresent(Lock::unlock);
+        }
+    }
+
+    /**
+     * Runs an action while the host has closed the table.
+     *
+     * @param reason why the table cannot stay open, and which setting avoids that
+     */
+    <T> T closed(String reason, Callable<T> action) throws Exception {
+        long begin = System.nanoTime();
+        settings.closer.run(name);
+        try {
+            return action.call();
+        } finally {
+            reopen();
+            if (!isClosingExplained.getAndSet(true)) {
+                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
+                LOG.info("Table {} was closed for {} ms to take its snapshot: {}", name, millis, reason);
+            }
+        }
+    }
+
+    /** Tries it twice, since nobody else does it. */
+    private void reopen() throws Exception {
+        boolean interrupted = Thread.interrupted(); // Otherwise the host could use no file channel.
+        try {
+            settings.opener.run(name);
+        } catch (Exception | OutOfMemoryError e) {
+            LOG.warn("The host could not open table {} after a snapshot; one more attempt", name, e);
+            interrupted |= Thread.interrupted();
+            settings.opener.run(name);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dev.outrigger.backup.directory;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Visits the files of a table that the host has not excluded. Does not follow symbolic links. Used by one thread, once. */
+abstract class TableVisitor extends SimpleFileVisitor<Path> {
+
+    final Names excludedNames = new Names();
+
+    /** The directories in which nothing was visited. */
+    final List<String> emptyDirectories = new ArrayList<>();
+
+    private final Path table;
+    private final Predicate<String> excluded;
+    private boolean isEmpty;
+
+    TableVisitor(Path table, Predicate<String> excluded) {
+        this.table = table;
+        this.excluded = excluded;
+    }
+
+    /** @param name the path within the table, with {@code /} as the separator */
+    abstract void visit(String name, Path file, BasicFileAttributes attributes) throws IOException;
+
+    /** Called for a file or directory that cannot be read. */
+    abstract void failed(String name, IOException failure) throws IOException;
+
+    final void walk() throws IOException {
+        Files.walkFileTree(table, this);
+    }
+
+    @Override
+    public final FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+        if (isExcluded(nameOf(directory))) {
+            return FileVisitResult.SKIP_SUBTREE;
+        }
+        isEmpty = true;
+        return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public final FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+        String name = nameOf(file);
+        if (!name.equals(TableExchange.ORIGIN) && !isExcluded(name)) {
+            isEmpty = false;
+            visit(name, file, attributes);
+        }
+        return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public final FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+        if (!isExcluded(nameOf(file))) {
+            failed(nameOf(file), failure);
+        }
+        return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public final FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure) throws IOException {
+        if (failure != null) {
+            failed(nameOf(directory), failure);
+        } else if (isEmpty && !directory.equals(table)) {
+            visitEmpty(directory);
+        }
+        isEmpty = false;
+        return FileVisitResult.CONTINUE;
+    }
+
+    private void visitEmpty(Path directory) throws IOException {
+        if (Names.isExact(table.relativize(directory))) {
+            emptyDirectories.add(nameOf(directory));
+        } else {
+            visit(nameOf(directory), directory, Files.readAttributes(directory, BasicFileAttributes.class));
+        }
+    }
+
+    private boolean isExcluded(String name) {
+        boolean isExcluded = !name.isEmpty() && excluded.test(name);
+        if (isExcluded) {
+            excludedNames.add(name);
+        }
+        return isExcluded;
+    }
+
+    private String nameOf(Path path) {
+        return table.relativize(path).toString().replace(path.getFileSystem().getSeparator(), "/");
+    }
+}

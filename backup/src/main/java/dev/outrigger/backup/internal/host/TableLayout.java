@@ -1,0 +1,48 @@
+package dev.outrigger.backup.internal.host;
+
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.TableSnapshot;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Where the tables of a host are on its disks, as far as the library knows it. Texts are for clients. Safe for use by many threads. */
+public interface TableLayout {
+
+    /** The layout of a host that implements the SPI itself. */
+    TableLayout UNKNOWN = new TableLayout() {};
+
+    /** Returns the layout of a source or a target. */
+    static TableLayout of(Object host) {
+        return host instanceof TableLayoutOwner owner ? owner.layout : UNKNOWN;
+    }
+
+    /**
+     * Says that a directory of the library is in no table.
+     *
+     * @param content what is stored there, for people
+     * @throws IllegalArgumentException if the host has declared a table that contains the directory
+     */
+    default void reserve(String content, Path directory) throws IOException {}
+
+    /** Says why a directory of this name is no table. Earlier versions may have backed it up as one. */
+    default Optional<String> whyNoTable(TableName table) throws IOException {
+        return Optional.empty();
+    }
+
+    /** Says what would prevent that a restore puts a table in place under this name. */
+    default Optional<String> whyNotRestorable(TableName table) throws IOException {
+        return Optional.empty();
+    }
+
+    /** Names what a backup of all tables leaves out. */
+    default List<String> warnings() throws IOException {
+        return List.of();
+    }
+
+    /** Names what a snapshot leaves out, and what would prevent its restore. */
+    default List<String> warnings(TableSnapshot snapshot) throws IOException {
+        return List.of();
+    }
+}

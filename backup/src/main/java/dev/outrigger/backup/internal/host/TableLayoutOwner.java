@@ -1,0 +1,12 @@
+package dev.outrigger.backup.internal.host;
+
+/** A source or target that has a {@link TableLayout}. A class, since the methods of an interface would be public API of its subclasses. */
+public abstract class TableLayoutOwner {
+
+    final TableLayout layout;
+
+    /** @param layout of the tables */
+    protected TableLayoutOwner(TableLayout layout) {
+        this.layout = layout;
+    }
+}

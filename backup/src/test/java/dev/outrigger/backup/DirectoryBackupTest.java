@@ -1,0 +1,374 @@
+package dev.outrigger.backup;
+
+import static dev.outrigger.backup.TestNode.awaitResponse;
+import static dev.outrigger.backup.TestNode.jobIdOf;
+import static dev.outrigger.backup.TestNode.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.outrigger.backup.directory.DirectoryTables;
+import dev.outrigger.backup.directory.DirectoryTablesBuilder;
+import dev.outrigger.backup.spi.BackupSource;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.http.Method;
+import dev.outrigger.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Backups and restores of {@link DirectoryTables} through the routes. */
+class DirectoryBackupTest {
+
+    private final ReentrantLock lock = new ReentrantLock();
+
+    @TempDir
+    Path directory;
+
+    private Path data;
+    private Path root;
+    private Path state;
+    private DirectoryTables tables;
+    private TestSidecar sidecar;
+    private volatile Runnable beforeTransfer = () -> {};
+
+    @BeforeEach
+    void writeOneTable() throws IOException {
+        data = directory.resolve("data");
+        root = directory.resolve("backups");
+        state = directory.resolve("ops");
+        write("orders/1.db", "one");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        if (sidecar != null) {
+            sidecar.close();
+            sidecar = null;
+        }
+        if (tables != null) {
+            tables.close();
+        }
+    }
+
+    /** Writes a file that was last changed long ago. */
+    private void write(String file, String content) throws IOException {
+        TestFiles.write(data.resolve(file), content);
+        Files.setLastModifiedTime(data.resolve(file), FileTime.fromMillis(1_000_000_000_000L));
+    }
+
+    private DirectoryTablesBuilder settings() {
+        return DirectoryTables.builder(data, table -> {}, table -> {}).writeLock(table -> lock);
+    }
+
+    private void start(DirectoryTablesBuilder settings) throws IOException {
+        tables = settings.open();
+        start(tables);
+    }
+
+    private void start(BackupSource source) throws IOException {
+        Files.createDirectories(root);
+        Backups backups = Backups.builder("node-1", "store", "1.0", source, tables, state)
+                .root("file://" + root)
+                .throttle(bytes -> {
+                    beforeTransfer.run();
+                    return Duration.ZERO;
+                })
+                .open();
+        sidecar = new TestSidecar();
+        backups.install(sidecar);
+        sidecar.start();
+    }
+
+    private String send(Method method, String path, String body) {
+        return awaitResponse(sidecar.send(TestRequest.of(method, "/api/v1" + path, body)));
+    }
+
+    private String post(String path, String id, String more) {
+        return send(
+                Method.POST, path, "{\"backup_id\":\"" + id + "\",\"location\":\"file://" + root + "\"" + more + "}");
+    }
+
+    private JsonObject backUp(String id) {
+        return json(post("/backup", id, ""));
+    }
+
+    private JsonObject restore(String id) {
+        return awaitEnd(post("/restore", id, ",\"restore_mode\":\"overwrite\""));
+    }
+
+    private JsonObject prove(String id) {
+        return awaitEnd(send(Method.POST, "/backups/" + id + "/prove", "{\"location\":\"file://" + root + "\"}"));
+    }
+
+    private JsonObject awaitEnd(String response) {
+        assertThat(response).startsWith("202");
+        return await().pollInterval(Duration.ofMillis(10))
+                .until(
+                        () -> json(send(Method.GET, "/jobs/" + jobIdOf(response), "")),
+                        job -> job.string("state").matches("completed|failed"));
+    }
+
+    private static List<String> tablesOf(JsonObject result) {
+        return result.objects("tables").stream()
+                .map(table -> table.string("name") + " " + table.string("status")
+                        + table.optionalString("error")
+                                .map(error -> ": " + error)
+                                .orElse(""))
+                .toList();
+    }
+
+    private static List<String> warningsOf(JsonObject result) {
+        return result.optionalStrings("warnings").orElse(List.of());
+    }
+
+    @Test
+    void aFileThatIsOverwrittenAndGrowsIsTakenAgainWithAllTablesOfItsLock() throws Exception {
+        write("accounts/1.db", "one"); // complete when the change shows
+        write("users/1.db", "one");
+        AtomicBoolean changed = new AtomicBoolean();
+        beforeTransfer = () -> {
+            if (!changed.getAndSet(true)) {
+                replace("accounts/1.db", "two");
+                overwrite("orders/1.db", "two and more");
+                replace("users/1.db", "two");
+            }
+        };
+        start(settings());
+
+        JsonObject backup = backUp("b1");
+
+        assertThat(backup.string("status")).isEqualTo("completed");
+        assertThat(warningsOf(backup))
+                .singleElement()
+                .asString()
+                .startsWith("table orders needed a second snapshot, which copies all files: file: '1.db' was changed");
+        assertThat(TestFiles.list(root).stream().filter(file -> file.toString().endsWith(".tar.zst")))
+                .hasSize(3);
+        for (String table : List.of("accounts", "orders", "users")) {
+            write(table + "/1.db", "three");
+        }
+        restore("b1");
+        assertThat(data.resolve("accounts/1.db")).hasContent("two");
+        assertThat(data.resolve("orders/1.db")).hasContent("two and more");
+        assertThat(data.resolve("users/1.db")).hasContent("two");
+    }
+
+    private void overwrite(String file, String content) {
+        try {
+            Files.writeString(data.resolve(file), content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void replace(String file, String content) {
+        assertThat(data.resolve(file).toFile().delete()).isTrue();
+        overwrite(file, content);
+    }
+
+    @Test
+    void aTableThatFailsLeavesTheOthersOfOneMoment() throws Exception {
+        write("users/1.db", "one");
+        Files.createSymbolicLink(Files.createDirectory(data.resolve("odd")).resolve("latest"), directory);
+        AtomicBoolean changed = new AtomicBoolean();
+        beforeTransfer = () -> {
+            if (!changed.getAndSet(true)) {
+                replace("users/1.db", "two");
+            }
+        };
+        start(settings());
+
+        assertThat(tablesOf(backUp("b1")))
+                .containsExactly(
+                        "odd failed: file: 'latest' is a link, a socket or a device (expected: a regular file, or one that"
+                                + " excluded names)",
+                        "orders completed",
+                        "users completed");
+        restore("b1");
+        assertThat(data.resolve("users/1.db")).hasContent("one");
+    }
+
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource({
+        "odd/a\\tb, 'a?b', no control character",
+        "odd/a\\\\b, 'a\\b', no backslash",
+        "odd/a\\377, 'a', LC_ALL=C.UTF-8",
+        "odd/__outrigger_checksums__.json, __outrigger_checksums__.json, rename the file",
+        "odd\\377/a, 'odd', LC_ALL=C.UTF-8",
+        "odd%0100d/a, odd0000, at most 96 bytes"
+    })
+    void aNameThatCannotBeStoredFailsOnlyItsTable(String format, String name, String remedy) throws Exception {
+        String script = "f=$(printf \"$0\" 0); mkdir -p \"${f%/*}\"; echo 1 > \"$f\"";
+        assertThat(new ProcessBuilder("sh", "-c", script, format)
+                        .directory(data.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        start(settings());
+
+        List<String> result = tablesOf(backUp("b1"));
+
+        assertThat(result).hasSize(2).endsWith("orders completed");
+        assertThat(result.get(0)).contains(" failed: ", "'" + name, remedy).doesNotContain(directory.toString());
+    }
+
+    @Test
+    void aRestoreKeepsBackupsAndStateInTheDataDirectory() throws Exception {
+        root = data.resolve("backups");
+        state = data.resolve("var/ops");
+        start(settings());
+
+        JsonObject first = backUp("b1");
+        backUp("b2");
+        restore("b1");
+
+        assertThat(tablesOf(first)).containsExactly("orders completed");
+        assertThat(warningsOf(first))
+                .containsExactly(
+                        "left out 'backups': it holds backups", "left out 'var': it holds the state of backups");
+        assertThat(json(send(Method.GET, "/backups?location=file://" + root, ""))
+                        .objects("backups"))
+                .hasSize(2);
+    }
+
+    @Test
+    void theStateCanBeTheDataDirectoryAndTheRootBehindALink() throws Exception {
+        state = data;
+        Files.createSymbolicLink(data.resolve("nas"), Files.createDirectory(root));
+        start(settings());
+        assertThat(tablesOf(backUp("b1"))).containsExactly("orders completed");
+    }
+
+    @Test
+    void aRestoreSkipsWhatAnEarlierVersionTookForTables() throws Exception {
+        root = data.resolve("backups");
+        tables = settings().fingerprint(table -> "any").open();
+        start(new BackupSource() {
+            @Override
+            public List<TableName> tables() {
+                return List.of(new TableName("backups"), new TableName("lost+found"), new TableName("orders"));
+            }
+
+            @Override
+            public Optional<TableSnapshot> snapshot(TableName table) throws Exception {
+                return tables.snapshot(new TableName("orders"));
+            }
+        });
+        backUp("b1");
+        stop();
+        start(settings().fingerprint(table -> "any"));
+
+        assertThat(tablesOf(restore("b1").object("result")))
+                .containsExactly(
+                        "backups skipped: it is no table here: it holds backups",
+                        "lost+found skipped: it is no table here: it belongs to the file system",
+                        "orders completed");
+        assertThat(prove("b1").object("result").longValue("compared_shards")).isOne();
+        assertThat(post("/restore", "b1", ",\"rename\":{\"orders\":\"backups\"},\"table_names\":[\"orders\"]"))
+                .startsWith("409")
+                .contains("'backups' is no table: it holds backups");
+    }
+
+    @Test
+    void theHostSaysWhichDirectoriesAreTablesAndTheJobNamesWhatIsLeftOut() throws Exception {
+        write("logs/server.log", "");
+        write("orders.id", "7");
+        write("orders/LOCK", "4711");
+        start(settings().tables(name -> name.startsWith("orders")).excluded("LOCK"::equals));
+
+        JsonObject backup = backUp("b1");
+
+        assertThat(tablesOf(backup)).containsExactly("orders completed");
+        assertThat(warningsOf(backup))
+                .containsExactly(
+                        "left out 'logs': the setting tables leaves it out",
+                        "left out 'orders.id': only directories are tables; move a file into one to back it up",
+                        "table orders is without what excluded names: 'LOCK'");
+        JsonObject job = json(send(Method.GET, "/jobs/" + backup.string("job_id"), ""));
+        assertThat(warningsOf(job.object("result"))).isEqualTo(warningsOf(backup));
+    }
+
+    @Test
+    void aDirectoryOfTheLibraryCannotBeDeclaredATable() {
+        root = data.resolve("orders/backups");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> start(settings().tables("orders"::equals)))
+                .withMessage(
+                        "tables: accepts 'orders', but it holds backups (expected: a test that is false for this name)");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> settings().tables("lost+found"::equals).open())
+                .withMessageContaining("'lost+found', but it belongs to the file system");
+    }
+
+    @Test
+    void aNodeWithoutTablesSaysWhy() throws Exception {
+        TestFiles.remove(data.resolve("orders"));
+        write("app.db", "pages");
+        start(settings());
+
+        JsonObject backup = backUp("b1");
+
+        assertThat(backup.string("status")).isEqualTo("failed");
+        assertThat(backup.string("error")).isEqualTo("the node has no table");
+        assertThat(warningsOf(backup)).singleElement().asString().contains("'app.db'");
+    }
+
+    @Test
+    void emptyDirectoriesComeBack() throws Exception {
+        Files.createDirectories(data.resolve("orders/log/archive"));
+        write("orders/tmp/scratch", "x");
+        start(settings()
+                .excluded(file -> file.startsWith("tmp/"))
+                .fingerprint(table -> "" + Files.isDirectory(table.resolve("log/archive"))));
+        backUp("b1");
+        TestFiles.remove(data.resolve("orders"));
+
+        assertThat(prove("b1").string("state")).isEqualTo("completed");
+        restore("b1");
+
+        assertThat(data.resolve("orders/log/archive")).isEmptyDirectory();
+        assertThat(data.resolve("orders/tmp")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource({"users", "users/write ahead"})
+    void aTableWithAVolumeOfItsOwnIsReportedBeforeTheRestore(String volume) throws Exception {
+        try (TmpfsMount disk = TmpfsMount.mount(Files.createDirectories(data.resolve(volume)), "size=1m")) {
+            assumeTrue(disk.isMounted(), "this process may not mount a file system");
+            write(volume + "/1.db", "one");
+            start(settings());
+            String reason = "table: 'users' cannot be replaced, since '" + volume + "' is a mount point";
+
+            assertThat(warningsOf(backUp("b1"))).singleElement().asString().startsWith(reason);
+            assertThat(post("/restore?dry_run=metadata", "b1", ",\"restore_mode\":\"overwrite\""))
+                    .startsWith("409")
+                    .contains(reason);
+            assertThat(prove("b1").string("last_error")).startsWith(reason);
+
+            awaitEnd(post("/restore", "b1", ",\"table_names\":[\"users\"],\"rename\":{\"users\":\"copy\"}"));
+            assertThat(TestFiles.contents(data.resolve("copy")))
+                    .containsAllEntriesOf(Map.of((volume + "/1.db").substring(6), "one"));
+        }
+    }
+}
