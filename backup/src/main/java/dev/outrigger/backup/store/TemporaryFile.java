@@ -31,22 +31,29 @@ final class TemporaryFile implements Closeable {
     private final Path directory;
     private final Path path;
     private final SyncingOutputStream file;
+    private final Runnable afterLink;
 
-    private TemporaryFile(Path directory, Path path, SyncingOutputStream file) {
+    private TemporaryFile(Path directory, Path path, SyncingOutputStream file, Runnable afterLink) {
         this.directory = directory;
         this.path = path;
         this.file = file;
+        this.afterLink = afterLink;
     }
 
     /** Creates the file, for its owner only. */
     static TemporaryFile create(Path directory, ObjectName name) throws IOException {
+        return create(directory, name, () -> {});
+    }
+
+    /** Does the same for a test, which acts when the file has both names. */
+    static TemporaryFile create(Path directory, ObjectName name, Runnable afterLink) throws IOException {
         long random = ThreadLocalRandom.current().nextLong();
         Path path = directory.resolve(String.format(Locale.ROOT, ".%s.%016x.part", name, random));
         FileChannel channel = FileChannel.open(
                 path,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        return new TemporaryFile(directory, path, new SyncingOutputStream(channel));
+        return new TemporaryFile(directory, path, new SyncingOutputStream(channel), afterLink);
     }
 
     /** Returns the object that a temporary file belongs to; empty for other files. */
@@ -66,7 +73,8 @@ final class TemporaryFile implements Closeable {
     }
 
     /**
-     * Gives the file its final name, if that is free, and removes the temporary name.
+     * Gives the file its final name, if that is free, and removes the temporary name. The final name stays after any later failure: others
+     * may have seen it, and a node may have deleted an older backup because of it.
      *
      * @return false if the final name is taken
      * @throws ConditionalPutUnsupportedException if the file system has no hard links; a rename would replace an existing file
@@ -88,7 +96,9 @@ final class TemporaryFile implements Closeable {
         } catch (FileSystemException e) {
             throw DiskErrors.isHardLinkUnsupported(e) ? withoutHardLinks() : e;
         }
-        removeTemporaryName(target);
+        afterLink.run();
+        Files.deleteIfExists(path); // A garbage collection that finds the object may be faster.
+        DurableFile.forceDirectory(directory);
         return true;
     }
 
@@ -102,20 +112,6 @@ final class TemporaryFile implements Closeable {
         return new ConditionalPutUnsupportedException(
                 "location: its file system has no hard links, and a rename would replace"
                         + " what is there (expected: a file system with hard links)");
-    }
-
-    private void removeTemporaryName(Path target) throws IOException {
-        try {
-            Files.deleteIfExists(path); // A garbage collection that finds the object may be faster.
-            DurableFile.forceDirectory(directory);
-        } catch (IOException e) { // An object that may not survive a crash must not exist.
-            try {
-                Files.deleteIfExists(target);
-            } catch (IOException again) {
-                e.addSuppressed(again);
-            }
-            throw e;
-        }
     }
 
     /** Gives the file its final name, and replaces an existing file. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.EOFException;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -17,10 +16,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,25 +88,13 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    @Tag("slow")
-    void anObjectStaysIfAnotherProcessRemovesItsTemporaryNameFirst() throws Exception {
-        for (int i = 0; i < 1_000; i++) {
-            ObjectName name = new ObjectName("object-" + i);
-            try (ObjectSink sink = store().create(name, MAX_BYTES)) {
-                File temporaryName = directory.resolve(files().get(0)).toFile();
-                File object = directory.resolve(name.value()).toFile();
-                CompletableFuture<Boolean> collection = CompletableFuture.supplyAsync(() -> {
-                    while (temporaryName.exists() && !object.exists()) {
-                        Thread.onSpinWait();
-                    }
-                    return temporaryName.delete();
-                });
-                sink.commit();
-                collection.join();
-            }
-            assertThat(store().stat(name)).isPresent();
-            store().delete(name);
-        }
+    void anObjectStaysIfAnotherProcessRemovesItsTemporaryNameFirst() throws IOException {
+        assertThat(LinkedObject.write(true, false)).isEqualTo(new LinkedObject(true, true));
+    }
+
+    @Test
+    void anObjectThatOthersCanSeeStaysIfItsWriteFails() throws IOException {
+        assertThat(LinkedObject.write(false, true)).isEqualTo(new LinkedObject(true, false));
     }
 
     @Test
