@@ -19,6 +19,7 @@ import dev.outrigger.backup.internal.transfer.BackupMarkers;
 import dev.outrigger.backup.internal.transfer.BackupMarkers.Check;
 import dev.outrigger.backup.internal.transfer.JobControl;
 import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -81,12 +83,12 @@ public final class BackupDeletion {
      * Does the same for several backups of one writer. Writes all markers first, and then reads the names at the location once, not for each
      * backup.
      *
-     * @param backups all backups of the writer, in any order; empty to delete even the last good copy of a table
+     * @param backups of the writer, from which the ids were chosen; empty to delete even the last good copy of a table
      * @param rejected receives the backups that stay, with the reason
      * @return the others
      */
     List<BackupId> begin(
-            List<BackupId> ids, Optional<List<WriterBackup>> backups, BiConsumer<BackupId, String> rejected)
+            List<BackupId> ids, Optional<WriterBackups> backups, BiConsumer<BackupId, String> rejected)
             throws IOException {
         List<BackupId> deleted = new ArrayList<>();
         Map<BackupId, BackupMarker> deletions = new LinkedHashMap<>();
@@ -103,13 +105,14 @@ public final class BackupDeletion {
             }
         }
         Map<BackupId, List<BackupMarker>> restores = markers.restores(deletions.keySet());
-        LastCopyCheck others = new LastCopyCheck(context, store, deletions.keySet());
+        Function<BackupId, Check> checks =
+                backups.isEmpty() ? id -> Check.NONE : checks(backups.get(), deletions.keySet());
         for (BackupId id : deletions.keySet()) {
             try {
                 markers.decideDeletion(
                         deletions.get(id),
                         restores.getOrDefault(id, List.of()),
-                        backups.isEmpty() ? Check.NONE : () -> others.require(id, backups.get()));
+                        checks.apply(id));
                 complete(id);
                 deleted.add(id);
             } catch (RejectedRequestException e) {
@@ -117,6 +120,20 @@ public final class BackupDeletion {
             }
         }
         return deleted;
+    }
+
+    /** Returns the check of each deletion whose marker is written. New damage stops all: it changes which backups have to stay. */
+    private Function<BackupId, Check> checks(WriterBackups backups, Set<BackupId> marked) throws IOException {
+        Optional<BackupId> damaged = backups.damagedSinceRead();
+        List<WriterBackup> known = backups.known();
+        LastCopyCheck others = new LastCopyCheck(context, store, marked);
+        return id -> () -> {
+            if (damaged.isPresent()) {
+                throw new RejectedRequestException(
+                        Reason.CONFLICT, "backup " + damaged.get() + " was found damaged meanwhile");
+            }
+            others.require(id, known);
+        };
     }
 
     /** Returns those of some backups that no restore uses now. */

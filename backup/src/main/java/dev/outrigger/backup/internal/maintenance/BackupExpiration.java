@@ -72,7 +72,7 @@ public final class BackupExpiration {
             writerBackups.removeUnusedEntries();
             writerBackups.removeUnusedDeclarations(Set.of());
         }
-        List<BackupId> deleted = delete(expired(rule, backups), Optional.of(backups), dryRun);
+        List<BackupId> deleted = delete(expired(rule, backups), Optional.of(writerBackups), dryRun);
         backups.stream()
                 .filter(backup -> !deleted.contains(backup.id()))
                 .forEach(backup -> remaining.add(context.writer(), backup));
@@ -119,7 +119,7 @@ public final class BackupExpiration {
             }
         }
         List<BackupId> deleted =
-                delete(selected, selection.last() ? Optional.empty() : Optional.of(newestFirst), dryRun);
+                delete(selected, selection.last() ? Optional.empty() : Optional.of(writerBackups), dryRun);
         if (!dryRun) {
             removeEntries(selection.writer(), newestFirst, Set.copyOf(deleted));
             writerBackups.removeUnusedDeclarations(Set.copyOf(deleted));
@@ -205,10 +205,10 @@ public final class BackupExpiration {
     /**
      * Deletes backups, unless they are in use or have become last copies.
      *
-     * @param backups all backups of the writer, if the last copies of tables must stay
+     * @param backups of the writer, if the last copies of tables must stay
      * @return the deleted backups
      */
-    private List<BackupId> delete(List<BackupId> ids, Optional<List<WriterBackup>> backups, boolean dryRun)
+    private List<BackupId> delete(List<BackupId> ids, Optional<WriterBackups> backups, boolean dryRun)
             throws IOException {
         BackupDeletion deletion = new BackupDeletion(context, store);
         BiConsumer<BackupId, String> rejected =

@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.MarkerName;
-import dev.outrigger.backup.internal.manifest.VerificationName;
 import dev.outrigger.backup.internal.transfer.BackupCommit;
 import dev.outrigger.backup.internal.transfer.BackupContext;
 import dev.outrigger.backup.internal.transfer.RejectedRequestException;
@@ -13,11 +12,9 @@ import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -32,9 +29,6 @@ final class LastCopyCheck {
     private final BackupContext context;
     private final ObjectStore store;
     private final Set<BackupId> deleted;
-
-    /** The results that say that a backup is damaged. */
-    private final Map<BackupId, List<VerificationName>> damage = new HashMap<>();
 
     private final Set<BackupId> known = new HashSet<>();
 
@@ -77,7 +71,7 @@ final class LastCopyCheck {
     /**
      * Does the same if the backups of the writer are known.
      *
-     * @param backups all backups of the writer, in any order
+     * @param backups all backups of the writer, in any order, with all damage that was known when the markers were written
      */
     void require(BackupId id, List<WriterBackup> backups) throws IOException, RejectedRequestException {
         for (WriterBackup backup : backups) {
@@ -107,63 +101,41 @@ final class LastCopyCheck {
             if (Retention.lastCopy(other, staying).isEmpty()) {
                 continue; // Newer ones have all that it has. There can be thousands, and the store is asked about each.
             }
-            Optional<Manifest> manifest = staying(other.id());
-            if (manifest.isEmpty()) {
-                beingDeleted.add(other.id().clientId());
-            } else if (!isDamagedSince(other, manifest.get())) {
+            if (stays(other.id())) {
                 staying.add(other);
                 lastCopy = Retention.lastCopy(backup, staying);
+            } else {
+                beingDeleted.add(other.id().clientId());
             }
         }
     }
 
-    /** Returns the manifest of a backup, unless somebody deletes it. */
-    private Optional<Manifest> staying(BackupId id) throws IOException {
+    /** Tells whether a backup exists, and nobody deletes it. */
+    private boolean stays(BackupId id) throws IOException {
         // A deletion removes its marker after it has replaced the manifest, so the order matters.
         if (isBeingDeleted(id)) {
-            return Optional.empty();
+            return false;
         }
         try {
             return new BackupCommit(context, id, store)
                     .readOrMalformed()
-                    .filter(manifest -> manifest.status().isBackup());
+                    .filter(manifest -> manifest.status().isBackup())
+                    .isPresent();
         } catch (BadManifestException e) {
-            return Optional.empty();
+            return false;
         }
-    }
-
-    private boolean isBeingDeleted(BackupId id) throws IOException {
-        if (!deleted.contains(id)) {
-            readNames(id);
-        }
-        return deleted.contains(id);
-    }
-
-    /** Tells whether the known damage of a backup has changed since the backups of the writer were read. */
-    private boolean isDamagedSince(WriterBackup backup, Manifest manifest) throws IOException {
-        List<VerificationName> results = damage.getOrDefault(backup.id(), List.of());
-        return !results.isEmpty()
-                && !(backup.isDamaged()
-                        && new VerificationRecords(store)
-                                .damagedTables(manifest, results)
-                                .equals(backup.damagedTables()));
     }
 
     /** Looks at the names once for each backup: who begins to delete it later sees the markers of these deletions. */
-    private void readNames(BackupId id) throws IOException {
-        if (known.contains(id)) {
-            return;
+    private boolean isBeingDeleted(BackupId id) throws IOException {
+        if (!deleted.contains(id) && known.add(id)) {
+            store.forEach(
+                    BackupNames.recordPrefix(id),
+                    object -> MarkerName.of(object.name())
+                            .filter(name -> name.id().equals(id) && name.kind() == MarkerName.Kind.DELETION)
+                            .ifPresent(name -> deleted.add(id)));
         }
-        store.forEach(BackupNames.recordPrefix(id), object -> {
-            MarkerName.of(object.name())
-                    .filter(name -> name.id().equals(id) && name.kind() == MarkerName.Kind.DELETION)
-                    .ifPresent(name -> deleted.add(id));
-            VerificationName.of(object.name())
-                    .filter(name -> name.id().equals(id) && name.outcome() == VerificationName.Outcome.DAMAGED)
-                    .ifPresent(name ->
-                            damage.computeIfAbsent(id, any -> new ArrayList<>()).add(name));
-        });
-        known.add(id);
+        return deleted.contains(id);
     }
 
     private static RejectedRequestException lastCopy(BackupId id, String reason) {

@@ -17,6 +17,7 @@ import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,9 @@ final class WriterBackups {
     private final List<WriterIndex.Entry> unused = new ArrayList<>();
     private Optional<DroppedTables> dropped = Optional.empty();
 
+    /** The results of verifications when the backups were read. */
+    private Map<BackupId, List<VerificationName>> results = Map.of();
+
     WriterBackups(BackupContext context, ObjectStore store, WriterName writer) {
         this.context = context;
         this.store = store;
@@ -65,14 +69,13 @@ final class WriterBackups {
         DroppedTables droppedTables = DroppedTables.read(context, store, writer);
         dropped = Optional.of(droppedTables);
         List<WriterIndex.Entry> entries = index.entries(writer);
-        Map<BackupId, List<VerificationName>> results =
-                verifications.of(entries.stream().map(WriterIndex.Entry::id).collect(Collectors.toSet()));
+        results = verifications.of(entries.stream().map(WriterIndex.Entry::id).collect(Collectors.toSet()));
         List<BadManifestException> malformed = Collections.synchronizedList(new ArrayList<>());
         List<Callable<Optional<WriterBackup>>> work = new ArrayList<>();
         for (WriterIndex.Entry entry : entries) {
             work.add(() -> {
                 try {
-                    return backup(entry, results.getOrDefault(entry.id(), List.of()));
+                    return backup(entry);
                 } catch (BadManifestException e) {
                     malformed.add(e);
                     return Optional.empty();
@@ -91,7 +94,22 @@ final class WriterBackups {
         if (!entries.isEmpty()) {
             unused.remove(entries.get(entries.size() - 1)); // The next backup needs a greater number.
         }
-        return backups.stream().map(droppedTables::removeFrom).toList();
+        return known();
+    }
+
+    /** Returns what {@link #read} has returned. */
+    List<WriterBackup> known() {
+        return backups.stream().map(dropped.orElseThrow()::removeFrom).toList();
+    }
+
+    /** Returns a backup of which somebody has found damage since the backups were read. */
+    Optional<BackupId> damagedSinceRead() throws IOException {
+        return verifications.of(backups.stream().map(WriterBackup::id).collect(Collectors.toSet())).values().stream()
+                .flatMap(List::stream)
+                .filter(name -> name.outcome() == Outcome.DAMAGED)
+                .filter(name -> !results.getOrDefault(name.id(), List.of()).contains(name))
+                .map(VerificationName::id)
+                .min(Comparator.naturalOrder());
     }
 
     /** Returns the newest backup that is not known to be damaged. Reads no other manifest than is necessary. */
@@ -134,13 +152,13 @@ final class WriterBackups {
     }
 
     /** Returns the backup for which an entry was written, if it exists. */
-    private Optional<WriterBackup> backup(WriterIndex.Entry entry, List<VerificationName> results)
-            throws IOException, BadManifestException {
+    private Optional<WriterBackup> backup(WriterIndex.Entry entry) throws IOException, BadManifestException {
         Optional<Manifest> found = manifest(entry);
         if (found.isEmpty()) {
             return Optional.empty();
         }
         Manifest manifest = found.get();
+        List<VerificationName> own = results.getOrDefault(entry.id(), List.of());
         return Optional.of(new WriterBackup(
                 entry.id(),
                 entry.sequence(),
@@ -150,8 +168,8 @@ final class WriterBackups {
                         .filter(table -> table.status() == TableStatus.COMPLETED)
                         .map(table -> tableNames.computeIfAbsent(table.name(), name -> name))
                         .toList(),
-                results.stream().max(VerificationName.VALIDITY).map(VerificationName::outcome),
-                verifications.damagedTables(manifest, results)));
+                own.stream().max(VerificationName.VALIDITY).map(VerificationName::outcome),
+                verifications.damagedTables(manifest, own)));
     }
 
     /** Removes the declarations about dropped tables of which no copy is left. */

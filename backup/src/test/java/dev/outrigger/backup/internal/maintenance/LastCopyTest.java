@@ -81,37 +81,6 @@ class LastCopyTest {
         assertRefused("b2", "all copies of table users are damaged");
     }
 
-    @Test
-    void damageThatAnotherNodeFindsWhileARuleDeletesCountsToo() throws Exception {
-        BackupId oldest = new BackupId("b1");
-        location.backup("b1", "users");
-        location.backup("b2", "users");
-        List<WriterBackup> backups = backupsOfTheWriter();
-        new LastCopyCheck(location.context(), location.store, Set.of(oldest)).require(oldest, backups);
-        location.store.delete(new ObjectName("shard-0-users-b2.tar.zst"));
-        verify("b2");
-        assertThatThrownBy(() ->
-                        new LastCopyCheck(location.context(), location.store, Set.of(oldest)).require(oldest, backups))
-                .hasMessageContaining("it has the last good copy of table users");
-    }
-
-    @Test
-    void furtherDamageOfADamagedBackupCountsToo() throws Exception {
-        BackupId oldest = new BackupId("b1");
-        location.backup("b1");
-        location.backup("b2");
-        location.backup("b3", "empty");
-        location.store.delete(new ObjectName("shard-0-empty-b2.tar.zst"));
-        verify("b2");
-        List<WriterBackup> backups = backupsOfTheWriter();
-        new LastCopyCheck(location.context(), location.store, Set.of(oldest)).require(oldest, backups);
-        new BackupVerifier(location.context(), location.store, new RecordingControl())
-                .recordDamage(new BackupId("b2"), new ObjectName("shard-0-users-b2.tar.zst"), "corrupt");
-        assertThatThrownBy(() ->
-                        new LastCopyCheck(location.context(), location.store, Set.of(oldest)).require(oldest, backups))
-                .hasMessageContaining("it has the last good copy of table users");
-    }
-
     /** There can be thousands. */
     @Test
     void theStoreIsNotAskedAboutBackupsOfWhichNewerOnesHaveAllTables() throws Exception {
