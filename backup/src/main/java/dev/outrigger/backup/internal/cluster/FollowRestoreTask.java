@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.restore.PlannedTable;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestorePlans;
+import dev.outrigger.backup.internal.restore.RestoredTable;
 import dev.outrigger.backup.internal.transfer.JobStoppedException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
@@ -70,8 +71,7 @@ final class FollowRestoreTask implements TaskHandler {
                     isProtected = true;
                 }
             } catch (JobStoppedException e) {
-                cancelPlan(control, restore);
-                throw control.rethrowAsTaskStop(e);
+                return cancel(context, control, restore).orElseThrow(() -> control.rethrowAsTaskStop(e));
             } catch (IOException e) {
                 if (!failing) {
                     LOG.warn("The plan of restore {} cannot be read; trying again", restore, e);
@@ -101,29 +101,50 @@ final class FollowRestoreTask implements TaskHandler {
     }
 
     private TaskResult ended(TaskContext context, RestorePlan plan) throws IOException, TaskFailure {
+        String document = saveOutcome(context, plan);
+        protection.end(plan.location(), plan.backup(), plan.restore(), plan.outcome());
+        plans.remove(plan.restore());
+        return result(context, plan, document);
+    }
+
+    private static String saveOutcome(TaskContext context, RestorePlan plan) {
         String status = RestoreTask.status(plan.outcome());
         String document =
                 new String(BackupJson.restore(Optional.of(context.task().id()), plan.outcome(), status), UTF_8);
         context.save(SavedOutcome.ended(document));
-        protection.end(plan.location(), plan.backup(), plan.restore(), plan.outcome());
-        plans.remove(plan.restore());
-        metrics.restore().recordEnd(status, context.task().createdAt());
+        return document;
+    }
+
+    private TaskResult result(TaskContext context, RestorePlan plan, String document) throws TaskFailure {
+        metrics.restore()
+                .recordEnd(RestoreTask.status(plan.outcome()), context.task().createdAt());
         return RestoreTask.result(document);
     }
 
     /**
      * Cancels the plan if the job is canceled. If the plan store fails now, the reconciler cancels the plan later because it sees the
      * canceled job.
+     *
+     * @return a result if the restore has ended or a table is live. The plan stays until all members have put it in place
      */
-    private void cancelPlan(TaskControl control, RestoreId restore) {
+    private Optional<TaskResult> cancel(TaskContext context, TaskControl control, RestoreId restore)
+            throws TaskFailure {
         if (!control.isCanceled()) {
-            return;
+            return Optional.empty();
         }
         try {
-            plans.cancel(restore);
+            Optional<RestorePlan> plan = plans.cancel(restore);
+            if (plan.isEmpty()) {
+                return Optional.of(RestoreTask.savedResult(context));
+            }
+            if (plan.get().outcome().stream().anyMatch(RestoredTable::isLive)) {
+                return Optional.of(result(context, plan.get(), saveOutcome(context, plan.get())));
+            }
         } catch (IOException e) {
             LOG.warn("The plan of restore {} could not be canceled yet", restore, e);
+            control.log("the plan could not be canceled yet, so tables may be restored");
         }
+        return Optional.empty();
     }
 
     /**

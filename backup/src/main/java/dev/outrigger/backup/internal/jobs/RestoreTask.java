@@ -131,9 +131,23 @@ public final class RestoreTask implements TaskHandler {
             return ended(context, plan, tables);
         } catch (JobStoppedException e) {
             if (control.isCanceled()) {
-                remove(plan, job.abort(CANCELED));
+                return cancel(context, plan, job).orElseThrow(() -> e);
             }
             throw e;
+        }
+    }
+
+    /** Returns a result if the cancellation is too late for a table. So a job that ends as canceled has changed no table. */
+    private Optional<TaskResult> cancel(TaskContext context, RestorePlan plan, RestoreJob job) throws TaskFailure {
+        try {
+            List<RestoredTable> tables = job.abort(CANCELED);
+            if (tables.stream().anyMatch(RestoredTable::isLive)) {
+                return Optional.of(ended(context, plan, tables));
+            }
+            remove(plan, tables);
+            return Optional.empty();
+        } catch (IOException e) {
+            throw TaskFailure.terminal("canceled, but tables may be restored: " + TaskControl.describe(e), e);
         }
     }
 

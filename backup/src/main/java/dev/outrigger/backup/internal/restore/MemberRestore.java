@@ -268,6 +268,7 @@ public final class MemberRestore {
     /** Records a staged table as live if the last process has put it in place, and ended before it could record that. */
     void recordCommitted(RestorePlan plan, PlannedTable table) throws IOException {
         if (table.state() == TableState.STAGED && wasCommitted(plan, table)) {
+            LOG.info("Restore {}: table {} is live, since the host has put it in place", plan.restore(), table.target());
             recordLive(new Staging(plan.restore(), table.target()));
         }
     }
@@ -280,7 +281,7 @@ public final class MemberRestore {
         metadataCache.remove(key);
     }
 
-    /** Tells whether the last process ended between the commit and its record. If the host cannot tell, the next attempt asks again. */
+    /** Tells whether a commit has had its effect. If the host cannot tell, the next attempt asks again. */
     private boolean wasCommitted(RestorePlan plan, PlannedTable table) throws IOException {
         try {
             return isInPlace(plan, table);
@@ -290,7 +291,7 @@ public final class MemberRestore {
         }
     }
 
-    /** Calls the host a second time if the first call fails, because it may have succeeded. */
+    /** Calls the host a second time if the first call fails. Each call may have succeeded all the same. */
     private void commitOrRepeat(RestorePlan plan, PlannedTable table) throws Exception {
         StagedTable staged = staged(plan, table, plan.replaces());
         try {
@@ -300,7 +301,14 @@ public final class MemberRestore {
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
             LOG.warn("Restore {}: table {} was not put in place; one more attempt", plan.restore(), table.target(), e);
-            context.target().commit(staged);
+            try {
+                context.target().commit(staged);
+            } catch (Exception again) {
+                Interrupts.throwIfInterrupted(again);
+                if (!wasCommitted(plan, table)) {
+                    throw again;
+                }
+            }
         }
     }
 

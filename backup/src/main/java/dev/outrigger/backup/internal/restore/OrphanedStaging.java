@@ -16,7 +16,8 @@ public final class OrphanedStaging {
     private OrphanedStaging() {}
 
     /**
-     * Removes all staged files that belong to no restore. A failure is logged, and affects no other table.
+     * Removes all staged files that belong to no restore. A failure is logged, and affects no other table. If the host cannot tell whether a
+     * table is in place, its files stay: the table that it has replaced may be among them.
      *
      * @param isRunning tells whether a restore exists; called after the files were listed
      */
@@ -29,8 +30,8 @@ public final class OrphanedStaging {
                     if (target.isInPlace(orphan.restore(), orphan.table())) {
                         target.drop(orphan.restore(), orphan.table());
                     }
+                    target.abort(orphan.restore(), orphan.table());
                 });
-                runAndLogFailure(() -> target.abort(orphan.restore(), orphan.table()));
             }
         }
     }

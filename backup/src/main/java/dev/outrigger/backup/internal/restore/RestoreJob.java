@@ -142,6 +142,7 @@ public final class RestoreJob {
      *
      * @param reason for people
      * @return the outcome of each table, in the requested order
+     * @throws UnknownTableStateException if the host cannot tell whether a staged table is in place; nothing is removed
      */
     public List<RestoredTable> abort(String reason) throws IOException {
         RestorePlan plan = plan();

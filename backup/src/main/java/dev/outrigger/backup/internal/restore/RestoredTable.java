@@ -21,4 +21,9 @@ public record RestoredTable(TableName name, String status, Optional<String> erro
         };
         return new RestoredTable(table.target(), status, table.error());
     }
+
+    /** Tells whether the restore has replaced or created the table. */
+    public boolean isLive() {
+        return status.equals("completed");
+    }
 }

@@ -252,6 +252,21 @@ class FaultyRestoreTargetTest {
     }
 
     @Test
+    void aSwapThatFailsTwiceAfterItsEffectCounts() throws Exception {
+        List<RestoredTable> tables = run(
+                new ForwardingTarget() {
+                    @Override
+                    public void commit(StagedTable staged) throws Exception {
+                        super.commit(staged);
+                        throw new IOException("done all the same");
+                    }
+                },
+                1);
+        assertThat(tables).extracting(RestoredTable::status).containsOnly("completed");
+        fixture.assertRestored("a swap that was done", backup);
+    }
+
+    @Test
     void filesThatCannotBeRemovedAreRemovedByTheNextAttempt() throws Exception {
         List<RestoredTable> tables = run(
                 new ForwardingTarget() {

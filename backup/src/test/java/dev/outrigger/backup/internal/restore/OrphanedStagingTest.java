@@ -8,6 +8,7 @@ import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.MemoryStore;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,22 @@ class OrphanedStagingTest {
         });
         OrphanedStaging.remove(fixture.tables, restore -> false);
         assertThat(steps).contains("abort").doesNotContain("drop");
+    }
+
+    @Test
+    void nothingIsRemovedIfTheHostCannotTellWhetherATableIsInPlace() throws Exception {
+        RestoreFixture fixture = new RestoreFixture(place, directory.resolve("host"));
+        fixture.tables.stage(RestoreFixture.RESTORE, RestoreFixture.ORDERS, 0);
+        fixture.tables.setListener(new StepListener() {
+            @Override
+            public void before(String step) throws IOException {
+                if (step.equals("is in place")) {
+                    throw new IOException("unknown");
+                }
+            }
+        });
+        OrphanedStaging.remove(fixture.tables, restore -> false);
+        assertThat(fixture.tables.staged()).hasSize(1);
     }
 
     @Test
