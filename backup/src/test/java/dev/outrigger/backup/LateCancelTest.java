@@ -87,7 +87,8 @@ class LateCancelTest {
             Awaitility.await().until(() -> hasEnded(node.job(job)));
             assertThat(node.job(job).string("state")).isEqualTo("failed");
             assertThat(node.job(job).string("last_error"))
-                    .isEqualTo("canceled, but tables may be restored: the host cannot tell whether table orders exists");
+                    .isEqualTo(
+                            "canceled, but tables may be restored: the host cannot tell whether table orders exists");
             assertThat(node.restart().tables.leftovers()).isNotEmpty().isEqualTo(before);
         }
     }

@@ -87,8 +87,7 @@ public final class BackupDeletion {
      * @param rejected receives the backups that stay, with the reason
      * @return the others
      */
-    List<BackupId> begin(
-            List<BackupId> ids, Optional<WriterBackups> backups, BiConsumer<BackupId, String> rejected)
+    List<BackupId> begin(List<BackupId> ids, Optional<WriterBackups> backups, BiConsumer<BackupId, String> rejected)
             throws IOException {
         List<BackupId> deleted = new ArrayList<>();
         Map<BackupId, BackupMarker> deletions = new LinkedHashMap<>();
@@ -109,10 +108,7 @@ public final class BackupDeletion {
                 backups.isEmpty() ? id -> Check.NONE : checks(backups.get(), deletions.keySet());
         for (BackupId id : deletions.keySet()) {
             try {
-                markers.decideDeletion(
-                        deletions.get(id),
-                        restores.getOrDefault(id, List.of()),
-                        checks.apply(id));
+                markers.decideDeletion(deletions.get(id), restores.getOrDefault(id, List.of()), checks.apply(id));
                 complete(id);
                 deleted.add(id);
             } catch (RejectedRequestException e) {

@@ -88,7 +88,9 @@ class DamageDuringDeletionTest {
     @Test
     void aDeletionByWriterKeepsTheLastGoodCopy() throws Exception {
         new BackupExpiration(location.context(), withLateDamage(), control)
-                .run(new BackupSelection(location.context().writer(), Optional.empty(), Optional.empty(), false), false);
+                .run(
+                        new BackupSelection(location.context().writer(), Optional.empty(), Optional.empty(), false),
+                        false);
         assertThat(location.listedIds()).contains("b2");
     }
 
