@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.util.Optional;
@@ -45,7 +44,7 @@ final class BackupJob extends SimulatedJob {
                 store,
                 new StoreCapabilities(true, true),
                 id,
-                JobControl.NONE);
+                control());
         return last ? attempt::abort : () -> attempt.run(snapshots);
     }
 

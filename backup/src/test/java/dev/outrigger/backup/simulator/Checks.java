@@ -98,8 +98,17 @@ final class Checks {
                 .toList();
     }
 
-    private boolean exists(BackupId id) {
+    boolean exists(BackupId id) {
         return current.containsKey(id) && current.get(id).status().isBackup();
+    }
+
+    /** Returns the newest backup that exists and has the same writer as another one. */
+    Optional<Manifest> newestBeside(BackupId id) {
+        WriterName writer = everCommitted.get(id).origin().orElseThrow().writer();
+        return backups().stream()
+                .filter(backup -> !backup.id().equals(id))
+                .filter(backup -> backup.origin().orElseThrow().writer().equals(writer))
+                .reduce((one, other) -> isNewer(one, other) ? one : other);
     }
 
     /** Returns the files of the backups that exist. */

@@ -1,31 +1,69 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.maintenance.RetentionRule;
+import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.MarkerName;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.MemoryStore.Step;
+import dev.outrigger.backup.store.ObjectName;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Who deletes backups in a process. Contains the rules for deletions once more, as simply as possible.
  *
  * @param writer whose rule deletes them; empty for an operator
  * @param known what was known when the process began; empty if it only completes deletions that others have decided
+ * @param marked what was known when the process wrote the marker of each deletion
  */
-record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known) {
+record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<BackupId, Knowledge> marked) {
 
     /** Completes deletions that others have decided. */
-    static final Deleter OF_OTHERS = new Deleter(Optional.empty(), Optional.empty());
+    static final Deleter OF_OTHERS = new Deleter(Optional.empty(), Optional.empty(), Map.of());
 
     static Deleter operator(Knowledge known) {
-        return new Deleter(Optional.empty(), Optional.of(known));
+        return new Deleter(Optional.empty(), Optional.of(known), new HashMap<>());
     }
 
     static Deleter rule(SimulatedWriter writer, Knowledge known) {
-        return new Deleter(Optional.of(writer), Optional.of(known));
+        return new Deleter(Optional.of(writer), Optional.of(known), new HashMap<>());
+    }
+
+    /** Returns the hook of a process, which records what is known at each marker. Damage may be found just before the first one. */
+    MemoryStore.Hook watching(SimulatedProcess process, Simulation simulation, Checks checks) {
+        return known.isEmpty()
+                ? process
+                : new MemoryStore.Hook() {
+                    @Override
+                    public <T> T run(Operation operation, String name, Step<T> step) throws IOException {
+                        Optional<MarkerName> marker =
+                                operation == Operation.REPLACE ? MarkerName.of(new ObjectName(name)) : Optional.empty();
+                        if (marker.isPresent() && marked.isEmpty() && !process.isDead()) {
+                            simulation.mayFindDamage(process.node, marker.get().id());
+                        }
+                        return process.run(operation, name, () -> {
+                            marker.ifPresent(written -> marked.putIfAbsent(written.id(), checks.knowledge()));
+                            return step.run();
+                        });
+                    }
+                };
+    }
+
+    /** Tells whether this process must know of damage of a copy when it deletes a backup. Results disappear with their backup. */
+    private boolean mustKnow(Predicate<Knowledge> isDamaged, Manifest copy, Manifest deleted, Checks checks) {
+        Optional<Knowledge> atMarker = Optional.ofNullable(marked.get(deleted.id()));
+        return known.filter(isDamaged).isPresent()
+                || (checks.exists(copy.id()) && atMarker.filter(isDamaged).isPresent());
     }
 
     /**
@@ -69,7 +107,7 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known) {
         }
         long good = newer.stream()
                 .filter(other -> other.origin().orElseThrow().rule().equals(origin.rule()))
-                .filter(other -> !known.orElseThrow().isDamaged(other.id()))
+                .filter(other -> !mustKnow(then -> then.isDamaged(other.id()), other, deleted, checks))
                 .count();
         if (good < rule.newerBackups()) {
             throw new Violation(
@@ -93,7 +131,8 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known) {
             throw new Violation("the " + which + "copy of a table is deleted", table + " of " + deleted.id());
         }
         known.ifPresent(before -> {
-            if (copies.stream().allMatch(copy -> before.isDamaged(copy, table))) {
+            if (copies.stream()
+                    .allMatch(copy -> mustKnow(then -> then.isDamaged(copy, table), copy, deleted, checks))) {
                 throw new Violation("the " + which + "good copy of a table is deleted", table + " of " + deleted.id());
             }
             if (before.isVerified(deleted.id())

@@ -31,6 +31,10 @@ enum Fault {
     REPLACED_NODE,
     /** The content of a file of a backup changes. */
     DAMAGED_FILE,
+    /** The same for a backup on which a deletion relies, and a verification finds it before the deletion has written a marker. */
+    FOUND_DAMAGE,
+    /** A user cancels a backup or a restore. */
+    CANCELED_JOB,
     /** The clock of a node, or of the store, jumps by up to a year in either direction. */
     CLOCK_JUMP;
 

@@ -79,11 +79,13 @@ final class SimulatedActions {
     private void useBackup(SimulatedNode node) throws IOException {
         List<Manifest> backups = checks.backups();
         if (!backups.isEmpty()) {
-            BackupId id = choices.pick(backups).id();
-            switch (choices.next(6)) {
+            Manifest backup = choices.pick(backups);
+            BackupId id = backup.id();
+            switch (choices.next(7)) {
                 case 0, 1 -> verify(node, id);
                 case 2 -> delete(node, id);
                 case 3 -> restore(new RehearsalJob(node, id, node.newProcess().newToken(), simulation, checks));
+                case 4 -> overwrite(new OverwriteJob(node, backup, choices.next(3), simulation));
                 default -> restore(new RestoreJob(node, id, node.newProcess().newToken()));
             }
         }
@@ -144,9 +146,19 @@ final class SimulatedActions {
     void collect(SimulatedNode node) {
         BackupContext context = node.newProcess();
         simulation.start(node, "collect garbage", Deleter.rule(node.writer, checks.knowledge()), store -> {
-            new BackupExpiration(context, store, JobControl.NONE).run(Optional.of(node.writer.rule()), false);
+            new BackupExpiration(context, store, logging()).run(Optional.of(node.writer.rule()), false);
             collect(node, context, store, Optional.empty());
         });
+    }
+
+    /** Returns a control that adds the log of a job to the history. */
+    private JobControl logging() {
+        return new JobControl() {
+            @Override
+            public void log(String line) {
+                simulation.note(line);
+            }
+        };
     }
 
     /** An operator declares a writer dead. */
@@ -180,7 +192,13 @@ final class SimulatedActions {
         simulation.attempt(job);
     }
 
-    private void verify(SimulatedNode node, BackupId id) {
+    private void overwrite(OverwriteJob job) throws IOException {
+        if (job.submit(place)) {
+            simulation.attempt(job);
+        }
+    }
+
+    void verify(SimulatedNode node, BackupId id) {
         BackupContext context = node.newProcess();
         simulation.start(
                 node,
@@ -214,7 +232,7 @@ final class SimulatedActions {
                         node,
                         "delete backups of " + writer,
                         Deleter.operator(checks.knowledge()),
-                        store -> new BackupExpiration(context, store, JobControl.NONE)
+                        store -> new BackupExpiration(context, store, logging())
                                 .run(new BackupSelection(writer, Optional.empty(), Optional.empty(), false), false)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.transfer.JobControl;
+import dev.outrigger.backup.internal.transfer.JobStoppedException;
 import dev.outrigger.backup.store.MemoryStore;
 
 /** A job of a node, which makes several attempts. After the death of its process, the next attempt is in another one. */
@@ -10,6 +12,7 @@ abstract class SimulatedJob {
     final SimulatedNode node;
     final String id;
     private int attempts;
+    private boolean canceled;
 
     /** Whether the next attempt is the first one in its process. */
     boolean inNewProcess = true;
@@ -28,10 +31,30 @@ abstract class SimulatedJob {
 
     abstract SimulatedProcess.Work attempt(MemoryStore store, boolean last);
 
+    final void cancel() {
+        canceled = true;
+    }
+
+    final boolean isCanceled() {
+        return canceled;
+    }
+
+    /** Returns the control of an attempt, which stops it when the job is canceled. */
+    final JobControl control() {
+        return new JobControl() {
+            @Override
+            public void throwIfStopped() {
+                if (canceled) {
+                    throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
+                }
+            }
+        };
+    }
+
     /** Records the end of an attempt. Returns whether another one follows. */
     final boolean continuesAfter(SimulatedProcess process) {
         inNewProcess = process.isDead();
-        boolean done = !process.isDead() && (process.failure() == null || isFinal(process.failure()));
+        boolean done = !process.isDead() && (process.failure() == null || canceled || isFinal(process.failure()));
         if (done || attempts == MAX_ATTEMPTS) {
             end();
             return false;

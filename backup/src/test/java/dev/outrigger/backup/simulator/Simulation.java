@@ -4,12 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.maintenance.RetentionRule;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.CachingSigner;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.MarkerName;
 import dev.outrigger.backup.internal.manifest.RuleName;
 import dev.outrigger.backup.internal.manifest.WriterName;
+import dev.outrigger.backup.internal.transfer.JobStoppedException;
 import dev.outrigger.backup.internal.transfer.RejectedRequestException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
@@ -49,6 +53,7 @@ final class Simulation {
     private final Choices choices;
     private final ExecutorService threads;
     private final Random names;
+    private final SimulatedActions actions;
     private final SimulatedClock.Time time = new SimulatedClock.Time();
     private final SimulatedClock storeClock = new SimulatedClock(time);
     private final MemoryStore place = new MemoryStore();
@@ -71,9 +76,13 @@ final class Simulation {
     Simulation(Choices choices, ExecutorService threads) {
         this.choices = choices;
         this.threads = threads;
+        this.actions = new SimulatedActions(choices, place, checks, this);
         choices.beginStep(true);
         this.names = new Random(choices.next(1 << 20));
         place.setClock(storeClock);
+        if (choices.oneIn(2)) {
+            place.linkObjects(name -> BackupNames.idOfManifest(name).isPresent());
+        }
         for (String writer : List.of("w1", "w2")) {
             addNodes(writer);
         }
@@ -116,9 +125,13 @@ final class Simulation {
         return history;
     }
 
+    /** Adds something that a process has met to the history. */
+    void note(String event) {
+        history.add("    " + event);
+    }
+
     /** Plays the history. */
     void run() throws IOException {
-        SimulatedActions actions = new SimulatedActions(choices, place, checks, this);
         actions.backUp(nodes.get(0)); // Both writers take part in each history.
         actions.backUp(nodes.get(nodes.size() - 1));
         while (choices.beginStep(choices.steps().size() <= MIN_STEPS || faults.total() < MIN_FAULTS)) {
@@ -133,20 +146,21 @@ final class Simulation {
             }
             runOne();
         }
-        end(actions);
+        end();
     }
 
     private void fault() throws IOException {
         SimulatedNode node = choices.pick(nodes);
-        switch (choices.next(6)) {
+        switch (choices.next(7)) {
             case 0 -> turn(choices.oneIn(2) ? storeClock : node.clock);
-            case 1 -> damage();
+            case 1 -> damage(checks.files(), Fault.DAMAGED_FILE);
             case 2 -> copy(node);
             case 3 -> replace(node);
             case 4 -> {
                 occur(Fault.UNREACHABLE_STORE, "");
                 unreachableFor = 1 + choices.next(10);
             }
+            case 5 -> cancelOne();
             default -> storeFaults.runLateWrites();
         }
     }
@@ -161,14 +175,26 @@ final class Simulation {
         occur(Fault.CLOCK_JUMP, clock == storeClock ? "store " + clock : clock);
     }
 
-    private void damage() throws IOException {
-        List<ObjectName> files = checks.files();
+    private void damage(List<ObjectName> files, Fault fault) throws IOException {
         if (!files.isEmpty()) {
             ObjectName file = choices.pick(files);
             checks.addDamage(file);
             place.replace(file, "damaged".getBytes(UTF_8));
-            occur(Fault.DAMAGED_FILE, file);
+            occur(fault, file);
         }
+    }
+
+    private void cancelOne() {
+        List<SimulatedJob> jobs =
+                running.stream().flatMap(each -> each.job().stream()).toList();
+        if (!jobs.isEmpty()) {
+            cancel(choices.pick(jobs));
+        }
+    }
+
+    private void cancel(SimulatedJob job) {
+        job.cancel();
+        occur(Fault.CANCELED_JOB, job);
     }
 
     /** Another node with the same id continues all backups of a node. */
@@ -227,10 +253,27 @@ final class Simulation {
             SimulatedProcess.Work work) {
         SimulatedProcess process =
                 new SimulatedProcess(node, ++started + " on " + node + ": " + name, storeFaults, work);
-        store.setHook(process);
+        store.setHook(deleter.watching(process, this, checks));
         running.add(new Running(process, job, deleter));
         history.add("begin " + process);
         return process;
+    }
+
+    /** Sometimes damages the newest backup of the writer of another one, and lets a verification overtake the active process. */
+    void mayFindDamage(SimulatedNode node, BackupId other) throws IOException {
+        Optional<Manifest> newest = checks.newestBeside(other);
+        if (newest.isPresent() && choices.oneIn(4)) {
+            damage(newest.get().files().map(BackupFile::name).toList(), Fault.FOUND_DAMAGE);
+            actions.verify(node, newest.get().id());
+            run(running.get(running.size() - 1), 0);
+        }
+    }
+
+    /** Sometimes kills the active process at its next operation. */
+    void mayKill() {
+        if (choices.oneIn(3)) {
+            storeFaults.plan(Fault.KILLED_PROCESS, 0, 0);
+        }
     }
 
     /** Sends a request to another node. It is an operation of the active process, which faults concern. */
@@ -294,13 +337,22 @@ final class Simulation {
             process.run(operations, threads);
         }
         active = waiting;
+        place.takeDisturbedLinks().forEach(this::note);
         history.add("  " + process + ": " + process.state());
         checks.check(turn.deleter());
         if (process.isEnded()) {
             running.remove(turn);
             requireExpected(process);
-            turn.job().filter(job -> job.continuesAfter(process)).ifPresent(this::attempt);
+            turn.job().filter(job -> job.continuesAfter(process)).ifPresent(this::repeat);
         }
+    }
+
+    /** Users often cancel a job whose attempt has failed. */
+    private void repeat(SimulatedJob job) {
+        if (choices.oneIn(4)) {
+            cancel(job);
+        }
+        attempt(job);
     }
 
     private static void requireExpected(SimulatedProcess process) {
@@ -311,6 +363,7 @@ final class Simulation {
         boolean expected = failure == null
                 || failure instanceof IOException
                 || failure instanceof RejectedRequestException
+                || failure instanceof JobStoppedException
                 || failure instanceof BackupConflictException;
         if (!expected) {
             Violation violation = new Violation("a process fails unexpectedly", process + ": " + failure);
@@ -320,7 +373,7 @@ final class Simulation {
     }
 
     /** Everything works again. An operator removes what nodes have left that do not exist any more, and each node collects garbage. */
-    private void end(SimulatedActions actions) throws IOException {
+    private void end() throws IOException {
         storeFaults.setUnreachable(false);
         storeFaults.runLateWrites();
         checks.check(Deleter.OF_OTHERS);

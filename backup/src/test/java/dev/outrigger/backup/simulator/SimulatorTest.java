@@ -13,6 +13,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Random histories of several nodes, with faults. {@code -Dstress.simulator=1 -Dstress.seed=SEED} repeats one of them. */
 class SimulatorTest {
@@ -111,6 +113,21 @@ class SimulatorTest {
         for (long seed = 0; seed < 20; seed++) {
             assertThat(history(seed)).isEqualTo(history(seed)).hasSizeGreaterThan(30);
         }
+    }
+
+    /** A change of the simulator changes the history of a seed. The event tells when another seed is needed. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                " 84 | is canceled after a crash, with a table in place",
+                "177 | has lost its temporary name",
+                "255 | is not on the disk",
+                "  9 | was found damaged meanwhile",
+                " 40 | was found damaged meanwhile"
+            })
+    void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
+        assertThat(history(seed)).anyMatch(line -> line.contains(event));
     }
 
     private static List<String> history(long seed) throws IOException {

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -110,7 +112,53 @@ public final class MemoryStore implements ObjectStore {
     @Override
     public StoredObject putIfAbsent(ObjectName name, byte[] content) throws IOException {
         SmallContent.check(name, content);
-        return runWithHook(Operation.PUT_IF_ABSENT, name.value(), () -> contents.putIfAbsent(name, content));
+        return contents.linked.test(name)
+                ? link(name, content)
+                : runWithHook(Operation.PUT_IF_ABSENT, name.value(), () -> contents.putIfAbsent(name, content));
+    }
+
+    /** Writes some objects in two operations, as a directory does: it links the file, and then removes the temporary name. */
+    public void linkObjects(Predicate<ObjectName> names) {
+        contents.linked = names;
+    }
+
+    private StoredObject link(ObjectName name, byte[] content) throws IOException {
+        MemorySink temporary = new MemorySink(name);
+        StoredObject object = runWithHook(Operation.PUT_IF_ABSENT, name.value(), () -> {
+            StoredObject linked = contents.putIfAbsent(name, content);
+            contents.open(temporary);
+            return linked;
+        });
+        boolean collected;
+        try {
+            collected = !runWithHook(Operation.ABORT, name.value(), () -> contents.end(temporary));
+        } catch (IOException e) {
+            disturbLink(name, false, true);
+            throw e;
+        }
+        if (collected) {
+            disturbLink(name, true, false);
+        }
+        return object;
+    }
+
+    /** Lets the code for real directories decide what becomes of an object. */
+    private void disturbLink(ObjectName name, boolean collected, boolean failing) throws IOException {
+        contents.disturbedLinks.add(name + (collected ? " has lost its temporary name" : " is not on the disk"));
+        LinkedObject outcome = LinkedObject.write(collected, failing);
+        if (!outcome.exists()) {
+            contents.remove(name);
+        }
+        if (!outcome.isAcknowledged()) {
+            throw new StoreException("the write of " + name + " has failed after the link");
+        }
+    }
+
+    /** Returns what has happened to writers after a link since the last call, for people. */
+    public List<String> takeDisturbedLinks() {
+        List<String> links = List.copyOf(contents.disturbedLinks);
+        contents.disturbedLinks.clear();
+        return links;
     }
 
     @Override
@@ -256,6 +304,8 @@ public final class MemoryStore implements ObjectStore {
 
         private final NavigableMap<ObjectName, Stored> objects = new TreeMap<>();
         private final List<MemorySink> unfinished = new ArrayList<>();
+        private final List<String> disturbedLinks = new CopyOnWriteArrayList<>();
+        private volatile Predicate<ObjectName> linked = name -> false;
         private volatile long changes;
         private volatile InstantSource clock = InstantSource.system();
 
@@ -307,8 +357,8 @@ public final class MemoryStore implements ObjectStore {
             unfinished.add(sink);
         }
 
-        synchronized void end(MemorySink sink) {
-            unfinished.remove(sink);
+        synchronized boolean end(MemorySink sink) {
+            return unfinished.remove(sink);
         }
 
         synchronized Set<ObjectName> unfinished() {

@@ -1,0 +1,226 @@
+package dev.outrigger.backup.simulator;
+
+import dev.outrigger.backup.MemoryPlanStore;
+import dev.outrigger.backup.StepListener;
+import dev.outrigger.backup.TestFiles;
+import dev.outrigger.backup.TestTables;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.restore.DryRun;
+import dev.outrigger.backup.internal.restore.OrphanedStaging;
+import dev.outrigger.backup.internal.restore.PlannedTable;
+import dev.outrigger.backup.internal.restore.RestoreJob;
+import dev.outrigger.backup.internal.restore.RestoreMode;
+import dev.outrigger.backup.internal.restore.RestorePlanner;
+import dev.outrigger.backup.internal.restore.RestorePlans;
+import dev.outrigger.backup.internal.restore.RestoreRequest;
+import dev.outrigger.backup.internal.restore.RestoredTable;
+import dev.outrigger.backup.internal.restore.TableState;
+import dev.outrigger.backup.internal.transfer.JobStoppedException;
+import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.transfer.RestoreContext;
+import dev.outrigger.backup.internal.transfer.RestorePriority;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.MemoryStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Restores a backup over live tables, which are on a volume that no other job uses. Each call of the host and of the plan store is an
+ * operation of the process. At the end, each table must be what the outcome says.
+ */
+final class OverwriteJob extends SimulatedJob {
+
+    private static final TableName OLD = new TableName("t1");
+    private static final String FILE = "0/" + SimulatedTables.FILE;
+    private static final String LIVE = "live";
+
+    private final Manifest backup;
+    private final RestoreId restore;
+    private final Simulation simulation;
+    private final int outage;
+    private final MemoryPlanStore plans = new MemoryPlanStore();
+    private final Path volume = TestFiles.directoryInMemory("simulator");
+
+    /** The number of calls that the host still refuses. */
+    private int failingFor;
+
+    /** @param outage how many calls the host refuses after one has failed */
+    OverwriteJob(SimulatedNode node, Manifest backup, int outage, Simulation simulation) throws IOException {
+        super(node, "overwrite-" + node.newProcess().newToken());
+        this.backup = backup;
+        this.restore = new RestoreId(id);
+        this.outage = outage;
+        this.simulation = simulation;
+    }
+
+    /** Creates the live tables, and stores the plan. Returns false if the request is rejected, and the job has ended. */
+    boolean submit(MemoryStore place) throws IOException {
+        TestTables tables = new TestTables(volume);
+        tables.put(OLD.value(), Map.of(FILE, LIVE));
+        RestoreContext context = context(tables, plans);
+        RestoreRequest request =
+                new RestoreRequest(backup.id(), backup.location(), List.of(), RestoreMode.OVERWRITE, Map.of());
+        try {
+            new RestorePlans(plans)
+                    .create(new RestorePlanner(context, place, (table, shard) -> true)
+                            .plan(restore, request, DryRun.METADATA));
+            return true;
+        } catch (RejectedRequestException e) {
+            end();
+            return false;
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private RestoreContext context(TestTables tables, MemoryPlanStore store) {
+        return new RestoreContext(
+                backup.product().name(),
+                tables,
+                store,
+                node.signer,
+                Throttle.NONE,
+                1,
+                (location, damaged, file, reason) -> {},
+                new RestorePriority());
+    }
+
+    @Override
+    SimulatedProcess.Work attempt(MemoryStore store, boolean last) {
+        TestTables tables = new TestTables(volume);
+        tables.setListener(new Steps(true));
+        MemoryPlanStore client = plans.newClient();
+        client.setListener(new Steps(false));
+        RestoreJob job = new RestoreJob(context(tables, client), restore, location -> store);
+        return () -> {
+            if (plans.read(restore).isPresent()) {
+                if (isCanceled() && inNewProcess && isUnrecorded()) {
+                    simulation.note(
+                            this + " is canceled after a crash, with a table in place that its plan has as staged");
+                }
+                requireTables(run(job, last));
+                client.remove(restore);
+            }
+        };
+    }
+
+    private boolean isUnrecorded() throws IOException {
+        for (PlannedTable table :
+                new RestorePlans(plans).read(restore).orElseThrow().tables()) {
+            if (table.state() == TableState.STAGED && new TestTables(volume).isInPlace(restore, table.target())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Runs an attempt as the task of a restore does. */
+    private List<RestoredTable> run(RestoreJob job, boolean last) throws IOException {
+        try {
+            control().throwIfStopped();
+            return job.run(control());
+        } catch (JobStoppedException | IOException e) {
+            if (!isCanceled() && !last) {
+                throw e;
+            }
+            return job.abort("canceled, or the last attempt");
+        }
+    }
+
+    private void requireTables(List<RestoredTable> outcome) throws IOException {
+        for (RestoredTable table : outcome) {
+            Optional<String> content = content(table.name());
+            boolean isRestored = content.filter(found -> !found.equals(LIVE)).isPresent();
+            if (table.isLive() != isRestored) {
+                throw new Violation("a table is not what its restore says", table + ": " + content);
+            }
+        }
+        if (content(OLD).isEmpty()) {
+            throw new Violation("a restore loses a table", OLD);
+        }
+    }
+
+    private Optional<String> content(TableName table) throws IOException {
+        return new TestTables(volume).contents(table).map(files -> files.get("shards/" + FILE));
+    }
+
+    /** Makes each call an operation of the active process. */
+    private final class Steps implements StepListener {
+
+        private final boolean ofHost;
+
+        private Steps(boolean ofHost) {
+            this.ofHost = ofHost;
+        }
+
+        @Override
+        public <T> T call(String step, IoSupplier<T> action) throws IOException {
+            if (!ofHost) {
+                return simulation.call(step, action::get);
+            }
+            before(step);
+            try {
+                return simulation.call(step, action::get);
+            } catch (IOException e) {
+                failingFor = outage;
+                throw new IOException("the host fails at " + step, e); // Not a failure of the store.
+            }
+        }
+
+        @Override
+        public void run(String step, IoAction action) throws IOException {
+            call(step, () -> {
+                action.run();
+                return true;
+            });
+            if (step.strip().equals("switch")) { // The table is in place, and the plan does not say so yet.
+                simulation.mayKill();
+            }
+        }
+
+        @Override
+        public void before(String step) throws IOException {
+            if (failingFor > 0) {
+                failingFor--;
+                throw new IOException("the host still fails at " + step);
+            }
+        }
+    }
+
+    @Override
+    boolean isFinal(Throwable failure) {
+        return false;
+    }
+
+    /** Checks the volume as it is after the next start of the node, which aborts a restore whose job has ended. */
+    @Override
+    void end() {
+        super.end();
+        try {
+            TestTables tables = new TestTables(volume);
+            if (plans.read(restore).isPresent()) {
+                requireTables(new RestoreJob(context(tables, plans), restore, location -> new MemoryStore())
+                        .abort("the job has ended"));
+            }
+            Map<?, ?> settled = tables.contents();
+            OrphanedStaging.remove(tables, any -> false);
+            if (!tables.contents().equals(settled)) {
+                throw new Violation("a cleanup changes live tables", tables.contents());
+            }
+            TestFiles.remove(volume);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "overwrite tables with " + backup.id();
+    }
+}
