@@ -264,6 +264,7 @@ final class Simulation {
         Optional<Manifest> newest = checks.newestBeside(other);
         if (newest.isPresent() && choices.oneIn(4)) {
             damage(newest.get().files().map(BackupFile::name).toList(), Fault.FOUND_DAMAGE);
+            storeFaults.planNone(); // The verification has no thread of its own, so it cannot wait for a reply.
             actions.verify(node, newest.get().id());
             run(running.get(running.size() - 1), 0);
         }
