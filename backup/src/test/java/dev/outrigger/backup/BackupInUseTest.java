@@ -172,7 +172,9 @@ class BackupInUseTest {
     void aCanceledOrRejectedRestoreUsesTheBackupNoLonger() throws Exception {
         assertThat(node.post("/restore", backupRequest("good"))).startsWith("409 ");
         assertThat(markers()).isEmpty();
-        String job = restoreSlowly();
+        node.store().setHook(StoreHooks.blockingReads("shard-", release));
+        String job = jobIdOf(node.post("/restore", backupRequest("good", OVERWRITE)));
+        assertThat(markers()).isNotEmpty();
         node.post("/jobs/" + job + "/cancel", "");
         release.countDown();
         node.await(job, "canceled");
