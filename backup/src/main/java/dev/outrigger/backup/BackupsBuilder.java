@@ -7,7 +7,6 @@ import dev.outrigger.backup.internal.archive.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.cluster.ClusterBackups;
 import dev.outrigger.backup.internal.cluster.PeerClient;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;
-import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.jobs.JobStores;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.maintenance.BackupPolicies;
@@ -23,7 +22,6 @@ import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.Throttle;
-import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.settings.Setting;
@@ -43,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Configures {@link Backups}. Each method validates its arguments at once. Nothing is opened before {@link #open()}.
@@ -376,8 +373,7 @@ public final class BackupsBuilder {
                 throw new IllegalArgumentException("policy: '" + location + "' (expected: at or under a root)");
             }
         }
-        reserveDirectories(TableLayout.of(source));
-        reserveDirectories(TableLayout.of(target));
+        OwnDirectories.reserve(this);
         JobStores jobStores = JobStores.open(stateDirectory, plans);
         try {
             ZstdNativeLibrary.load(stateDirectory);
@@ -385,19 +381,6 @@ public final class BackupsBuilder {
         } catch (RuntimeException | Error e) {
             jobStores.close();
             throw e;
-        }
-    }
-
-    /** Keeps the state and the backups out of the tables, since a restore would replace them. */
-    private void reserveDirectories(TableLayout layout) throws IOException {
-        for (Path directory : JobStores.directories(stateDirectory)) {
-            layout.reserve("the state of backups", directory);
-        }
-        for (Location location :
-                Stream.concat(roots.stream(), policies.locations().stream()).toList()) {
-            if (location instanceof FileLocation file) {
-                layout.reserve("backups", Path.of(file.path()));
-            }
         }
     }
 }

@@ -334,6 +334,17 @@ class DirectoryBackupTest {
     }
 
     @Test
+    void aRestoreSaysWhyItCannotPutATableInPlace() throws Exception {
+        start(settings());
+        backUp("b1");
+        TestFiles.remove(data.resolve("orders"));
+        beforeTransfer = () -> overwrite("orders", "a file");
+
+        assertThat(restore("b1").string("state")).isEqualTo("failed");
+        assertThat(send(Method.GET, "/jobs?type=restore", "")).contains("would replace a file that is no table");
+    }
+
+    @Test
     void emptyDirectoriesComeBack() throws Exception {
         Files.createDirectories(data.resolve("orders/log/archive"));
         write("orders/tmp/scratch", "x");

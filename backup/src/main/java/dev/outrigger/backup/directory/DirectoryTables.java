@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,9 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private final Map<TableName, LiveTable> liveTables = new ConcurrentHashMap<>();
     private final StagingDirectory staging;
     private final Path temporary;
+
+    /** The restored tables that are still in place, although the host could not open them. Guarded by this. */
+    private final Set<Staging> failedExchanges = new HashSet<>();
 
     /** Set by {@link #recover}, before other threads see this object. */
     private Optional<DataDirectoryLock> lock = Optional.empty();
@@ -255,7 +259,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         }
         TableExchange exchange = exchange(staged.restore(), table);
         live(table).locked(() -> {
-            exchange.recover();
+            revert(new Staging(staged.restore(), table));
             if (!exchange.isDone()) {
                 replace(staged, exchange);
             }
@@ -281,16 +285,18 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             exchange.run();
             settings.opener.run(table);
         } catch (Exception | Error e) { // Perhaps there is no memory to open the table.
-            undo(exchange, table, replaces);
+            failedExchanges.add(new Staging(staged.restore(), table));
+            undo(staged, replaces);
             throw e;
         }
     }
 
     /** Puts the replaced table back and opens it. */
-    private void undo(TableExchange exchange, TableName table, boolean replaces) {
+    private void undo(StagedTable staged, boolean replaces) {
+        TableName table = staged.table();
         boolean interrupted = Thread.interrupted(); // Otherwise no file could be written here.
         try {
-            exchange.undo();
+            revert(new Staging(staged.restore(), table));
             if (replaces) {
                 settings.opener.run(table);
             }
@@ -303,9 +309,21 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         }
     }
 
+    /** Puts the old table back if an exchange has failed or is not complete. */
+    private void revert(Staging staged) throws IOException {
+        TableExchange exchange = exchange(staged.restore(), staged.table());
+        if (failedExchanges.contains(staged)) {
+            exchange.undo();
+            failedExchanges.remove(staged);
+        } else {
+            exchange.recover();
+        }
+    }
+
     @Override
     public synchronized boolean isInPlace(RestoreId restore, TableName table) throws IOException {
-        return exchange(restore, table).isInPlace();
+        return !failedExchanges.contains(new Staging(restore, table))
+                && exchange(restore, table).isInPlace();
     }
 
     @Override
@@ -317,7 +335,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         createTemporary();
         Path removed = temporary.resolve(UUID.randomUUID().toString());
         synchronized (this) {
-            exchange(restore, table).recover();
+            revert(new Staging(restore, table));
             // First moved away as a whole, because a part of a replaced table must never be put back.
             Files.move(place, removed, StandardCopyOption.ATOMIC_MOVE);
         }

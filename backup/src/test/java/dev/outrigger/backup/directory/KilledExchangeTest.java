@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.file.internal.FileTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,6 +75,30 @@ class KilledExchangeTest {
             kills++;
         }
         assertThat(kills).isEqualTo(exists ? 5 : 4);
+    }
+
+    /** The host cannot open the restored table, and then the disk fails once. */
+    @ParameterizedTest
+    @ValueSource(strings = {"move done to exchanging", "move orders to shard-0", "move replaced to orders"})
+    void aTableThatCannotBePutBackAtOnceIsNotDeleted(String failingStep) throws Exception {
+        TestHost host = start("data", true);
+        AtomicBoolean failed = new AtomicBoolean();
+        DirectoryTables tables = DirectoryTables.builder(host.root, table -> {}, table -> {
+                    throw new IOException("unknown format");
+                })
+                .stepListener(step -> {
+                    if (step.equals(failingStep) && !failed.getAndSet(true)) {
+                        throw new UncheckedIOException(new IOException("Input/output error"));
+                    }
+                })
+                .open();
+        assertThatThrownBy(() -> tables.commit(TestHost.stage(tables, "r1", ORDERS, true, NEW)))
+                .hasMessage("unknown format");
+
+        assertThat(failed).isTrue();
+        assertThat(tables.isInPlace(RESTORE, ORDERS)).isFalse();
+        tables.abort(RESTORE, ORDERS);
+        assertThat(host.contents(ORDERS)).isEqualTo(OLD);
     }
 
     private TestHost start(String name, boolean exists) throws Exception {

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.cluster;
 
-import dev.outrigger.backup.internal.archive.ChangedFileException;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.create.BackupConflictException;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.jobs.TaskControl;
@@ -79,7 +79,7 @@ public final class ShardTask implements TaskHandler {
             throw stopped(e, control, request);
         } catch (TaskFailure e) {
             throw e;
-        } catch (BackupConflictException | RejectedRequestException | ChangedFileException e) {
+        } catch (BackupConflictException | RejectedRequestException | TableException e) {
             throw TaskFailure.terminal(String.valueOf(e.getMessage()));
         } catch (StoreException | InterruptedIOException e) {
             LOG.warn("Shards {} of {} were not written", request.shards(), request.table(), e);

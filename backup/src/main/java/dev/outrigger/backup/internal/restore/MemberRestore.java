@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.restore;
 
 import dev.outrigger.backup.internal.archive.CorruptArchiveException;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
@@ -84,7 +85,7 @@ public final class MemberRestore {
             fail(key, String.valueOf(e.getMessage()), e);
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            fail(key, "the table could not be put here; the log has more", e);
+            fail(key, TableException.describe(e, "the table could not be put here; the log has more"), e);
         }
     }
 
