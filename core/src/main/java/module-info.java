@@ -31,6 +31,7 @@ module dev.outrigger.core {
     exports dev.outrigger.health.internal to
             dev.outrigger.netty;
     exports dev.outrigger.http.internal to
+            dev.outrigger.backup,
             dev.outrigger.netty;
     exports dev.outrigger.library to
             dev.outrigger.backup,

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.backup.internal.cluster.ClusterBackups;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.BackupOverview;
@@ -316,7 +317,7 @@ public final class Backups implements Extension, AutoCloseable {
                 sidecar));
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
         routes.addAll(RestoreRoutes.of(restores, maintenance, jobs, sidecar));
-        return routes;
+        return DryRunGuard.protect(routes);
     }
 
     /** Returns all locations that this node knows. */

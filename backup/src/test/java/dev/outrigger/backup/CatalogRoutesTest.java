@@ -98,8 +98,6 @@ class CatalogRoutesTest {
                 .isEqualTo(problem(400, "dry_run: unknown (expected: true or false)"));
         assertThat(node.delete("/backups/b1?last=true&dryrun=true&location=" + TEST_LOCATION))
                 .isEqualTo(problem(400, "dryrun: unknown (expected: dry_run)"));
-        assertThat(node.post("/gc", "{\"dry_run\":true," + LOCATION.substring(1)))
-                .isEqualTo(problem(400, "dry_run: has no effect here (expected: dry_run in the query)"));
         assertThat(node.post("/backups/b1/verify?dry_run=true", LOCATION)).startsWith("400 ");
         assertThat(node.stored("b1").manifest()).isPresent();
         assertThat(node.jobs("gc")).isEmpty();

@@ -107,7 +107,6 @@ class RestoreRoutesTest {
                 "''|\"tableNames\":[\"users\"]|tableNames: unknown (expected: table_names)",
                 "''|\"renmae\":{}|renmae: unknown (expected: rename)",
                 "''|\"table_names\":[]|table_names: empty (expected: names, or no such field for all tables)",
-                "''|\"dry_run\":true|dry_run: has no effect here (expected: dry_run in the query)",
                 "?Dry-Run=files|\"rename\":{}|Dry-Run: unknown (expected: dry_run)",
                 "?table=users|\"rename\":{}|table: has no effect here (expected: table_names in the body)"
             })
@@ -214,7 +213,7 @@ class RestoreRoutesTest {
     @Test
     void aDryRunRejectsWhatTheRestoreWouldReject() throws Exception {
         assertThat(node.post("/restore?dry_run=all", backupRequest("b1")))
-                .isEqualTo(problem(400, "dry_run: unknown (expected: files, metadata or data)"));
+                .isEqualTo(problem(400, "dry_run: unknown (expected: true, false, files, metadata or data)"));
         for (String depth : List.of("files", "metadata", "data")) {
             assertThat(node.post("/restore?dry_run=" + depth, backupRequest("b1")))
                     .startsWith("409 ");

@@ -133,7 +133,7 @@ public final class Settings {
                 .orElseThrow();
     }
 
-    /** Returns the Levenshtein distance as a share of the longer name: 0 for equal names, at most 1. */
+    /** Returns the edit distance as a share of the longer name: 0 for equal names, at most 1. */
     private static double difference(String from, String to) {
         return (double) EditDistance.between(from, to) / Math.max(from.length(), to.length());
     }

@@ -11,6 +11,7 @@ import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.MetricFamily;
@@ -253,6 +254,8 @@ final class SidecarAssembly {
             routes.addAll(SecretRoutes.of(
                     config.secrets.get(), config.adminPrefix, config.isSingleNode(), context::isDraining));
         }
+        routes =
+                new ArrayList<>(DryRunGuard.protect(routes)); // Before the routes of the host, which may have dry runs.
         routes.addAll(extensionRoutes);
         routes.add(RegistryRoute.of(table, config.availableRoutes(), requestMetrics));
         routes.add(OpenApiRoute.of(config.version, table, config.access.securityRequirements()));

@@ -1,4 +1,4 @@
-/** Route lookup, parsers for header fields such as {@code Accept}, and checks of client addresses. */
+/** Route lookup, parsers for header fields such as {@code Accept}, and checks of client addresses and of dry runs. */
 @NullMarked
 package dev.outrigger.http.internal;
 

@@ -59,7 +59,7 @@ final class ShardRoutes {
         return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/backup/shards")
                 .summary("Writes the shards of a backup that this member leads")
                 .describedBy(OPERATION)
-                .handledBy(ErrorMapping.wrap(OPERATION, request -> submit(request, shardHandler, queue, jobResponse))));
+                .handledBy(ErrorMapping.wrap(request -> submit(request, shardHandler, queue, jobResponse))));
     }
 
     private static Response submit(

@@ -87,18 +87,29 @@ public final class BackupJson {
 
     /** Returns the job of a backup: {@code {backup_id, job_id, status}}. */
     public static byte[] job(BackupId id, TaskId job, String status) {
-        return JsonWriter.object(json -> json.field("backup_id", id.clientId())
+        return job(id, job, status, json -> {});
+    }
+
+    /** @param more writes further fields */
+    static byte[] job(BackupId id, TaskId job, String status, JsonWriter.Part more) {
+        return JsonWriter.object(json -> more.writeTo(json.field("backup_id", id.clientId())
                 .field("job_id", job.value())
-                .field("status", status));
+                .field("status", status)));
     }
 
     /** Returns a restore: {@code {job_id, tables:[{name,status,error}], status}}. A dry run has no job. */
     public static byte[] restore(Optional<TaskId> job, List<RestoredTable> tables, String status) {
+        return restore(job, tables, status, json -> {});
+    }
+
+    /** @param more writes further fields */
+    static byte[] restore(Optional<TaskId> job, List<RestoredTable> tables, String status, JsonWriter.Part more) {
         return truncateTables(
                 tables.stream().map(TableResult::of).toList(),
                 lines -> JsonWriter.object(json -> {
                     json.field("job_id", job.map(TaskId::value).orElse(null));
                     write(json, lines, tables.size(), status);
+                    more.writeTo(json);
                 }));
     }
 
@@ -106,8 +117,14 @@ public final class BackupJson {
      * Returns the answer to the dry run of a restore: that of a restore, and what it would do on this node.
      *
      * @param job that reads all data, if there is one
+     * @param more writes further fields
      */
-    static byte[] dryRun(Optional<TaskId> job, RestorePreview preview, Optional<Duration> estimate, String status) {
+    static byte[] dryRun(
+            Optional<TaskId> job,
+            RestorePreview preview,
+            Optional<Duration> estimate,
+            String status,
+            JsonWriter.Part more) {
         List<TableResult> tables = preview.tables().stream()
                 .map(table -> TableResult.of(table).replacing(preview.replaced().contains(table.name())))
                 .toList();
@@ -126,6 +143,7 @@ public final class BackupJson {
                             .anyField(
                                     "estimated_seconds",
                                     estimate.map(BackupJson::secondsRoundedUp).orElse(null));
+                    more.writeTo(json);
                 }));
     }
 

@@ -82,7 +82,7 @@ public final class BackupRoutes {
         return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/backup")
                 .summary("Makes a backup")
                 .describedBy(OPERATION)
-                .handledBy(ErrorMapping.wrap(OPERATION, request -> backup(request, service, jobResponse))));
+                .handledBy(ErrorMapping.wrap(request -> backup(request, service, jobResponse))));
     }
 
     private static Response backup(Request request, BackupService service, JobResponse jobResponse)

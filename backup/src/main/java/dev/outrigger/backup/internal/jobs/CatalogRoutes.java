@@ -39,6 +39,8 @@ import java.util.Optional;
  *   DELETE …/backups/{id}/restores/{restore_id}?location=    returns 204; the backup can be deleted although a restore has not ended
  *   POST   …/gc                              {"location":"…"}; returns 202 and the job; ?dry_run=true only tells what would be removed
  * </pre>
+ *
+ * <p>{@code dry_run} may also be a field of the body.
  */
 public final class CatalogRoutes {
 
@@ -50,10 +52,11 @@ public final class CatalogRoutes {
             .field("backup_id", JsonSchema.string())
             .field("job_id", JsonSchema.string())
             .field("status", JsonSchema.enumOf("running", "deleting"))
+            .optional("warnings", DestructiveRequest.WARNINGS)
             .named("BackupJob");
 
     private static final JsonSchema GC_JOB =
-            JsonSchema.object().field("job_id", JsonSchema.string()).field("status", JsonSchema.enumOf("running"));
+            JsonSchema.object().field("job_id", JsonSchema.string()).field("status", JsonSchema.enumOf("running")).optional("warnings", DestructiveRequest.WARNINGS);
 
     private static final JsonSchema RESTORE = JsonSchema.object()
             .field("restore_id", JsonSchema.string())
@@ -62,11 +65,14 @@ public final class CatalogRoutes {
             .field("since", JsonSchema.string())
             .named("BackupRestore");
 
-    private static final Operation AT_LOCATION = Operation.of(BackupRoutes.TAG)
-            .error(400, "The location is malformed.")
+    private static final Operation AT_STORE = Operation.of(BackupRoutes.TAG)
             .error(403, BackupRoutes.NOT_ALLOWED)
             .error(502, BackupRoutes.STORE_REFUSES)
             .error(503, BackupRoutes.NO_STORE);
+
+    private static final Operation AT_LOCATION = AT_STORE.error(400, "The location is malformed.");
+    private static final Operation DESTRUCTIVE = AT_STORE.error(400, DestructiveRequest.REFUSED);
+    private static final String ALSO_IN_BODY = " The body {\"dry_run\":true} does the same.";
 
     private static final Operation OF_BACKUP = AT_LOCATION
             .error(404, BackupRoutes.NO_BACKUP)
@@ -119,11 +125,11 @@ public final class CatalogRoutes {
                     JOB)
             .error(507, "There is no space for its largest table beside the live ones.");
 
-    private static final Operation DELETE = AT_LOCATION
+    private static final Operation DELETE = DESTRUCTIVE
             .requiredQuery("location", JsonSchema.string(), "Where it lies.")
             .query("unfinished", FLAG, "Gives up what a dead writer has left.")
             .query("last", FLAG, "Deletes it even if it has the last good copy of a table.")
-            .query("dry_run", FLAG, "Only counts its files.")
+            .query("dry_run", FLAG, "Only counts its files." + ALSO_IN_BODY)
             .responses(202, "It is no backup any more, and its files are being removed.", Response.JSON, JOB)
             .error(404, BackupRoutes.NO_BACKUP)
             .error(
@@ -136,7 +142,7 @@ public final class CatalogRoutes {
             .error(404, "No such restore uses the backup.")
             .error(409, "A job of this node is running the restore.");
 
-    private static final Operation DELETE_SELECTED = AT_LOCATION
+    private static final Operation DELETE_SELECTED = DESTRUCTIVE
             .requiredQuery("location", JsonSchema.string(), "Where they lie.")
             .requiredQuery("writer", JsonSchema.string(), "Whose backups to delete.")
             .query("rule", JsonSchema.string(), "Only those that were made for this retention rule.")
@@ -146,13 +152,13 @@ public final class CatalogRoutes {
                     "Only those written before this time, such as 2026-01-31T00:00:00Z.")
             .query("last", FLAG, "Deletes the last good copies of tables too.")
             .query("own", FLAG, "Confirms that the writer is that of this node.")
-            .query("dry_run", FLAG, "Only tells what would be removed.")
+            .query("dry_run", FLAG, "Only tells what would be removed." + ALSO_IN_BODY)
             .responses(202, "They are being deleted.", Response.JSON, GC_JOB)
             .error(409, "The writer is that of this node, and own is not true.");
 
-    private static final Operation GC = AT_LOCATION
+    private static final Operation GC = DESTRUCTIVE
             .query("dry_run", FLAG, "Only tells what would be removed, and which rule says so.")
-            .requestBody(LOCATION)
+            .requestBody(LOCATION.optional("dry_run", JsonSchema.anyOf(JsonSchema.bool(), FLAG)))
             .responses(202, "What is nobody's is being removed.", Response.JSON, GC_JOB);
 
     private final MaintenanceService maintenance;
@@ -173,37 +179,35 @@ public final class CatalogRoutes {
                 Route.get(all)
                         .summary("The backups at one location or at all, newest first")
                         .describedBy(LIST)
-                        .handledBy(ErrorMapping.wrap(LIST, routes::list)),
+                        .handledBy(ErrorMapping.wrap(routes::list)),
                 Route.get(all + "/{id}")
                         .summary("One backup")
                         .describedBy(GET)
-                        .handledBy(ErrorMapping.wrap(GET, routes::get)),
+                        .handledBy(ErrorMapping.wrap(routes::get)),
                 Route.writing(Method.DELETE, all)
                         .summary("Removes the backups of a writer that does not exist any more")
                         .describedBy(DELETE_SELECTED)
-                        .handledBy(ErrorMapping.wrap(DELETE_SELECTED, routes::deleteSelected)),
+                        .handledBy(ErrorMapping.wrap(routes::deleteSelected)),
                 Route.writing(Method.DELETE, all + "/{id}")
                         .summary("Removes a backup")
                         .describedBy(DELETE)
-                        .handledBy(ErrorMapping.wrap(DELETE, routes::delete)),
+                        .handledBy(ErrorMapping.wrap(routes::delete)),
                 Route.writing(Method.DELETE, all + "/{id}/restores/{restore}")
                         .summary("Forgets a restore that will never end")
                         .describedBy(FORGET_RESTORE)
-                        .handledBy(ErrorMapping.wrap(FORGET_RESTORE, routes::forgetRestore)),
+                        .handledBy(ErrorMapping.wrap(routes::forgetRestore)),
                 Route.writing(Method.POST, all + "/{id}/verify")
                         .summary("Reads every byte of a backup")
                         .describedBy(VERIFY)
-                        .handledBy(ErrorMapping.wrap(
-                                VERIFY, request -> routes.submit(VerifyTask.TYPE, request, maintenance::verify))),
+                        .handledBy(ErrorMapping.wrap(request -> routes.submit(VerifyTask.TYPE, request, maintenance::verify))),
                 Route.writing(Method.POST, all + "/{id}/prove")
                         .summary("Rehearses the restore of a backup")
                         .describedBy(PROVE)
-                        .handledBy(ErrorMapping.wrap(
-                                PROVE, request -> routes.submit(RehearsalTask.TYPE, request, maintenance::prove))),
+                        .handledBy(ErrorMapping.wrap(request -> routes.submit(RehearsalTask.TYPE, request, maintenance::prove))),
                 Route.writing(Method.POST, sidecar.adminPrefix() + "/gc")
                         .summary("Removes what is nobody's")
                         .describedBy(GC)
-                        .handledBy(ErrorMapping.wrap(GC, routes::collectGarbage)));
+                        .handledBy(ErrorMapping.wrap(routes::collectGarbage)));
     }
 
     private Response list(Request request) throws IOException, RejectedRequestException {
@@ -243,23 +247,23 @@ public final class CatalogRoutes {
         Location location = bodyLocation(request);
         jobResponse.requireAccepting();
         request.notes().operation(type + " " + id).backend(location.toString());
-        return accepted(id, job.submit(id, location), "running");
+        Task submitted = job.submit(id, location);
+        return jobResponse.accepted(submitted, BackupJson.job(id, submitted.id(), "running"));
     }
 
     private Response delete(Request request) throws IOException, RejectedRequestException {
+        DestructiveRequest checked = DestructiveRequest.of(request, DELETE);
         BackupId id = id(request);
         Location location = location(request);
         boolean unfinished = flag(request, "unfinished");
         boolean last = flag(request, "last");
-        boolean dryRun = flag(request, "dry_run");
+        boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
         request.notes().operation("delete " + id).backend(location.toString());
-        return accepted(
-                id,
-                unfinished
-                        ? maintenance.deleteUnfinished(id, location, dryRun)
-                        : maintenance.delete(id, location, last, dryRun),
-                dryRun ? "running" : "deleting");
+        Task job = unfinished
+                ? maintenance.deleteUnfinished(id, location, dryRun)
+                : maintenance.delete(id, location, last, dryRun);
+        return jobResponse.accepted(job, BackupJson.job(id, job.id(), dryRun ? "running" : "deleting", checked::writeWarnings));
     }
 
     private Response forgetRestore(Request request) throws IOException, RejectedRequestException {
@@ -272,17 +276,17 @@ public final class CatalogRoutes {
     }
 
     private Response collectGarbage(Request request) throws RejectedRequestException, IOException {
+        DestructiveRequest checked = DestructiveRequest.of(request, GC);
         Location location = bodyLocation(request);
-        MisspeltNames.refuseMisplaced(
-                BackupRequestBody.object(request).names(), List.of(MisspeltNames.DRY_RUN), "in the query");
-        boolean dryRun = flag(request, "dry_run");
+        boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
         maintenance.requireAllowed(location);
         request.notes().operation("gc").backend(location.toString());
-        return accepted(maintenance.submitGc(new MaintenanceRequest(location, Optional.empty(), false, dryRun)));
+        return accepted(maintenance.submitGc(new MaintenanceRequest(location, Optional.empty(), false, dryRun)), checked);
     }
 
     private Response deleteSelected(Request request) throws RejectedRequestException, IOException {
+        DestructiveRequest checked = DestructiveRequest.of(request, DELETE_SELECTED);
         Location location = location(request);
         String writer = request.query()
                 .first("writer")
@@ -291,10 +295,10 @@ public final class CatalogRoutes {
         BackupSelection selection = ErrorMapping.parse(() -> new BackupSelection(
                 new WriterName(writer), request.query().first("rule").map(RuleName::new), olderThan(request), last));
         boolean own = flag(request, "own");
-        boolean dryRun = flag(request, "dry_run");
+        boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
         request.notes().operation("delete backups of " + selection.writer()).backend(location.toString());
-        return accepted(maintenance.deleteSelected(selection, location, own, dryRun));
+        return accepted(maintenance.deleteSelected(selection, location, own, dryRun), checked);
     }
 
     private static Optional<Instant> olderThan(Request request) {
@@ -305,14 +309,10 @@ public final class CatalogRoutes {
         }
     }
 
-    private Response accepted(Task job) {
+    private Response accepted(Task job, DestructiveRequest checked) {
         return jobResponse.accepted(
                 job,
-                JsonWriter.object(json -> json.field("job_id", job.id().value()).field("status", "running")));
-    }
-
-    private Response accepted(BackupId id, Task job, String status) {
-        return jobResponse.accepted(job, BackupJson.job(id, job.id(), status));
+                JsonWriter.object(json -> checked.writeWarnings(json.field("job_id", job.id().value()).field("status", "running"))));
     }
 
     private static BackupId id(Request request) throws RejectedRequestException {
@@ -324,13 +324,8 @@ public final class CatalogRoutes {
                 StoreAccess.parseLocation(BackupRequestBody.object(request).string("location")));
     }
 
-    /** Reads a flag that decides what is deleted. Accepts only {@code true} and {@code false}. */
     private static boolean flag(Request request, String name) {
-        String word = request.query().first(name).orElse("false");
-        if (!word.equals("true") && !word.equals("false")) {
-            throw ErrorMapping.malformed(name + ": unknown (expected: true or false)");
-        }
-        return word.equals("true");
+        return ErrorMapping.flag(name, request.query().first(name).orElse("false"));
     }
 
     static Location location(Request request) throws RejectedRequestException {

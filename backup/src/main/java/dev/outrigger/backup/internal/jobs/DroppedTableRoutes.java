@@ -66,11 +66,11 @@ public final class DroppedTableRoutes {
                 Route.writing(Method.PUT, path)
                         .summary("Says that a table was dropped on purpose, so that its last copies need not stay")
                         .describedBy(PUT)
-                        .handledBy(ErrorMapping.wrap(PUT, routes::put)),
+                        .handledBy(ErrorMapping.wrap(routes::put)),
                 Route.writing(Method.DELETE, path)
                         .summary("Says that a table was not dropped on purpose")
                         .describedBy(DELETE)
-                        .handledBy(ErrorMapping.wrap(DELETE, routes::delete)));
+                        .handledBy(ErrorMapping.wrap(routes::delete)));
     }
 
     private Response put(Request request) throws IOException, RejectedRequestException {

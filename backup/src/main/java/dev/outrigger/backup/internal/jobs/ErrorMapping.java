@@ -5,9 +5,6 @@ import dev.outrigger.backup.store.DiskErrors;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.http.Handler;
-import dev.outrigger.http.Operation;
-import dev.outrigger.http.Operation.Parameter;
-import dev.outrigger.http.Operation.ParameterLocation;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Request;
@@ -16,9 +13,7 @@ import dev.outrigger.log.Log;
 import dev.outrigger.task.internal.TaskRefusedException;
 import dev.outrigger.task.internal.TaskStoreException;
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Maps errors of backups and restores to HTTP responses. */
@@ -55,26 +50,17 @@ public final class ErrorMapping {
                 .orElseThrow(() -> malformed(field + ": unknown (expected: " + expected + ")"));
     }
 
-    /**
-     * Returns a handler that responds with a problem document when a request is rejected or the store fails.
-     *
-     * @param operation has the query parameters. One with a dry run can destroy data, so misspelt ones are refused
-     */
-    public static Handler wrap(Operation operation, Handler handler) {
-        List<String> parameters = operation.parameters().stream()
-                .filter(parameter -> parameter.location() == ParameterLocation.QUERY)
-                .map(Parameter::name)
-                .toList();
+    /** Reads a flag that decides what is deleted. Accepts only {@code true} and {@code false}. */
+    static boolean flag(String name, String word) {
+        if (!word.equals("true") && !word.equals("false")) {
+            throw malformed(name + ": unknown (expected: true or false)");
+        }
+        return word.equals("true");
+    }
+
+    /** Returns a handler that responds with a problem document when a request is rejected or the store fails. */
+    public static Handler wrap(Handler handler) {
         return request -> {
-            if (parameters.contains(MisspeltNames.DRY_RUN)) {
-                MisspeltNames.refuse(request.query().names(), parameters);
-            } else if (!request.method().isSafe()
-                    && !request.query().first(MisspeltNames.DRY_RUN).equals(Optional.of("false"))) {
-                MisspeltNames.refuseMisplaced(
-                        request.query().names(),
-                        List.of(MisspeltNames.DRY_RUN),
-                        "only for a restore, a deletion of backups or a garbage collection");
-            }
             try {
                 return handler.handle(request);
             } catch (RejectedRequestException e) {

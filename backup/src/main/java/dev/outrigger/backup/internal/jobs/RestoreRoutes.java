@@ -39,30 +39,31 @@ public final class RestoreRoutes {
             .optional("restored_bytes", JsonSchema.integer())
             .optional("usable_bytes", JsonSchema.integer().nullable())
             .optional("estimated_seconds", JsonSchema.integer().nullable())
+            .optional("warnings", DestructiveRequest.WARNINGS)
             .named("RestoreOrdered");
+
+    private static final JsonSchema DRY_RUN = JsonSchema.enumOf("files", "metadata", "data", "true", "false");
 
     private static final JsonSchema REQUEST = JsonSchema.object()
             .field("backup_id", JsonSchema.string())
             .field("location", JsonSchema.string())
             .optional("table_names", JsonSchema.listOf(JsonSchema.string()))
             .optional("restore_mode", JsonSchema.enumOf(RestoreMode.values()))
-            .optional("rename", JsonSchema.mapOf(JsonSchema.string()));
-
-    private static final List<String> FIELDS =
-            List.of("backup_id", "location", "table_names", "restore_mode", "rename");
+            .optional("rename", JsonSchema.mapOf(JsonSchema.string()))
+            .optional("dry_run", JsonSchema.anyOf(JsonSchema.bool(), DRY_RUN));
 
     private static final Operation OPERATION = Operation.of(BackupRoutes.TAG)
             .query(
                     "dry_run",
-                    JsonSchema.enumOf(DryRun.values()),
-                    "Only looks: at the files, at the tables' metadata too, or at all data.")
+                    DRY_RUN,
+                    "Only looks: at the files, at the tables' metadata too, or at all data. true means metadata.")
             .requestBody(REQUEST)
             .details(
                     "A dry run also tells what the restore would replace on this node, how much it would download, and how long that would"
                             + " probably take.")
             .responses(200, "A dry run that found nothing wrong.", Response.JSON, OUTCOME)
             .responses(202, "The job has begun.", Response.JSON, OUTCOME)
-            .error(400, "Something is malformed, or a table is not in the backup.")
+            .error(400, DestructiveRequest.REFUSED + " Or a table is not in the backup.")
             .error(403, BackupRoutes.NOT_ALLOWED)
             .error(404, BackupRoutes.NO_BACKUP)
             .error(409, "A table is in the way.")
@@ -87,39 +88,39 @@ public final class RestoreRoutes {
         return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/restore")
                 .summary("Brings tables back from a backup")
                 .describedBy(OPERATION)
-                .handledBy(ErrorMapping.wrap(OPERATION, routes::restore)));
+                .handledBy(ErrorMapping.wrap(routes::restore)));
     }
 
     private Response restore(Request request) throws Exception {
-        MisspeltNames.refuseMisplaced(request.query().names(), FIELDS, "in the body");
-        Optional<DryRun> depth = request.query()
-                .first("dry_run")
-                .map(word -> ErrorMapping.constant("dry_run", word, DryRun.values(), "files, metadata or data"));
+        DestructiveRequest checked = DestructiveRequest.of(request, OPERATION);
+        Optional<DryRun> depth = checked.depth();
         RestoreRequest restore = ErrorMapping.parse(() -> read(BackupRequestBody.object(request)));
         jobResponse.requireAccepting();
         request.notes().operation("restore " + restore.backup()).backend(restore.location());
         if (depth.isPresent()) {
-            return dryRun(restore, depth.get());
+            return dryRun(restore, depth.get(), checked);
         }
         RestoreService.SubmittedRestore submitted = service.submit(restore);
         Task job = submitted.job();
-        return jobResponse.accepted(job, BackupJson.restore(Optional.of(job.id()), submitted.tables(), "triggered"));
+        return jobResponse.accepted(
+                job,
+                BackupJson.restore(Optional.of(job.id()), submitted.tables(), "triggered", checked::writeWarnings));
     }
 
-    private Response dryRun(RestoreRequest restore, DryRun depth) throws Exception {
+    private Response dryRun(RestoreRequest restore, DryRun depth, DestructiveRequest checked) throws Exception {
         RestorePreview preview = service.dryRun(restore, depth);
         Optional<Duration> estimate = service.estimate(restore, preview);
         if (depth != DryRun.DATA) {
-            return Response.json(200, BackupJson.dryRun(Optional.empty(), preview, estimate, "checked"));
+            return Response.json(
+                    200, BackupJson.dryRun(Optional.empty(), preview, estimate, "checked", checked::writeWarnings));
         }
         Task job = maintenance.verify(restore.backup(), StoreAccess.parseLocation(restore.location()));
-        return jobResponse.accepted(job, BackupJson.dryRun(Optional.of(job.id()), preview, estimate, "triggered"));
+        return jobResponse.accepted(
+                job, BackupJson.dryRun(Optional.of(job.id()), preview, estimate, "triggered", checked::writeWarnings));
     }
 
-    /** Refuses what is misspelt or empty by mistake: it would replace all tables instead of some. */
+    /** Refuses a list that is empty by mistake: it would replace all tables instead of some. */
     private static RestoreRequest read(JsonObject body) throws RejectedRequestException {
-        MisspeltNames.refuse(body.names(), FIELDS);
-        MisspeltNames.refuseMisplaced(body.names(), List.of(MisspeltNames.DRY_RUN), "in the query");
         List<TableName> tables = BackupRequestBody.tables(body);
         RestoreMode mode = body.optionalString("restore_mode")
                 .map(word -> ErrorMapping.constant(

@@ -78,9 +78,9 @@ class ArchitectureTest {
             http: backup backup.internal.cluster backup.internal.jobs http.auth http.internal netty netty.internal.dispatch \
                 netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.jobs ops.scrape
             http.auth: http netty
-            http.internal: http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health ops.scrape
+            http.internal: backup backup.internal.jobs http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health ops.scrape
             json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.manifest backup.internal.restore cluster.internal http openapi \
+                backup.internal.maintenance backup.internal.manifest backup.internal.restore cluster.internal http http.internal openapi \
                 ops.admin ops.cluster ops.health ops.jobs ops.scrape schema secrets task task.internal
             library: backup netty
             log: accesslog backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
@@ -108,7 +108,7 @@ class ArchitectureTest {
             shard.internal: backup.internal.manifest backup.spi cluster cluster.internal ops.cluster ops.health
             task: backup backup.internal.cluster backup.internal.jobs ops.jobs task.internal
             task.internal: backup backup.internal.cluster backup.internal.jobs ops.jobs task
-            text: backup.internal.jobs settings
+            text: backup.internal.jobs http.internal settings
             """;
 
     @Test
