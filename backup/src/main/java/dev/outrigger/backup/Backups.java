@@ -1,6 +1,5 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.backup.internal.cluster.ClusterBackups;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.BackupOverview;
@@ -15,6 +14,7 @@ import dev.outrigger.backup.internal.jobs.DroppedTableService;
 import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.jobs.JobResponse;
 import dev.outrigger.backup.internal.jobs.JobStores;
+import dev.outrigger.backup.internal.jobs.LatestBackups;
 import dev.outrigger.backup.internal.jobs.LegacyDamage;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
@@ -40,7 +40,9 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStores;
+import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.log.Log;
 import dev.outrigger.ops.Extension;
 import dev.outrigger.ops.Registrar;
@@ -48,6 +50,7 @@ import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.jobs.JobRoutes;
 import dev.outrigger.ops.jobs.TaskMetrics;
 import dev.outrigger.ops.jobs.UnfinishedJobs;
+import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
@@ -57,7 +60,9 @@ import dev.outrigger.task.internal.TaskRefusedException;
 import dev.outrigger.task.internal.TaskStoreException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +83,8 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  *
- * <p>Adds routes below the prefix of the admin API, metrics, and the readiness gate {@code restoring}. Jobs run while the sidecar runs.
+ * <p>Adds routes below the prefix of the admin API, metrics, two checks that are not critical, and the readiness gate {@code restoring}.
+ * Jobs run while the sidecar runs.
  * Jobs that were interrupted by the end of the last process continue first.
  *
  * <p>Safe for use by any thread. Can be installed in one sidecar.
@@ -89,6 +95,11 @@ public final class Backups implements Extension, AutoCloseable {
 
     /** One worker for each of the six types of long tasks, one for short tasks, and one for the cleanup after canceled tasks. */
     private static final int WORKERS = 8;
+
+    /** The members of a cluster exchange their latest backups once in so many poll intervals: every 5 s. */
+    private static final int POLLS_PER_SHARING = 10;
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final ObjectStores stores;
     private final JobStores jobStores;
@@ -116,6 +127,8 @@ public final class Backups implements Extension, AutoCloseable {
     private final CatalogCache catalogCache = new CatalogCache();
     private final BackupScheduler scheduler;
     private final Optional<ClusterBackups> cluster;
+    private final LatestBackups latest;
+    private final Optional<RepeatingThread> latestSharing;
 
     Backups(BackupsBuilder settings, JobStores jobStores) {
         this.jobStores = jobStores;
@@ -138,7 +151,12 @@ public final class Backups implements Extension, AutoCloseable {
                 new SecureRandom(),
                 settings.membership()
                         .map(cluster -> new BackupScheduler.ClusterSchedule(
-                                jobStores.plans(), cluster.placement().self().value())));
+                                jobStores.plans(), cluster.placement().self().value())),
+                metrics);
+        this.latest = new LatestBackups(policies, settings.clock, this::jobs);
+        this.latestSharing = settings.membership()
+                .map(cluster ->
+                        latest.sharing(jobStores.plans(), cluster.pollInterval().multipliedBy(POLLS_PER_SHARING)));
         BackupContext backupContext = backupContext(settings);
         LegacyDamage legacyDamage = new LegacyDamage(settings.opener.orElse(stores::open), backupContext);
         StoreAccess storeAccess = new StoreAccess(legacyDamage, settings.nodeId, settings.unconditionalAllowed);
@@ -173,6 +191,10 @@ public final class Backups implements Extension, AutoCloseable {
         restores.closeGate();
     }
 
+    private Collection<Task> jobs() {
+        return queue.tasks();
+    }
+
     private TaskQueue queue(
             BackupsBuilder settings,
             StoreAccess storeAccess,
@@ -188,6 +210,7 @@ public final class Backups implements Extension, AutoCloseable {
         TaskQueueBuilder tasks = TaskQueue.builder(jobStores.tasks())
                 .workers(WORKERS + hostWorkers + (cluster.isPresent() ? ClusterBackups.WORKERS : 0))
                 .clocks(settings.clock, settings.nanoTime)
+                .keep(latest::jobsToKeep)
                 .type(
                         BackupTask.TYPE,
                         defaults.withCleanupOnCancel(),
@@ -296,10 +319,11 @@ public final class Backups implements Extension, AutoCloseable {
         registrar
                 .gate(restoreGate.gate())
                 .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, stateCheck)
+                .check(LatestBackups.CHECK, LatestBackups.OPTIONS, latest::check)
                 .routes(this::routes)
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
-                .prefixedMetrics(sidecar -> metrics.metrics(sidecar.metricsPrefix()))
-                .statusLine("backup", () -> metrics.lastBackup(backups.latestFailure()))
+                .prefixedMetrics(sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest))
+                .statusLine("backup", () -> metrics.lastBackup(latest.describeFailures()))
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);
@@ -312,7 +336,8 @@ public final class Backups implements Extension, AutoCloseable {
         routes.addAll(JobRoutes.of(queue, sidecar.adminPrefix(), sidecar::isDraining));
         routes.addAll(CatalogRoutes.of(
                 maintenance,
-                new BackupOverview(maintenance, this::locations, scheduler::nextBackup, backups::latestFailure),
+                new BackupOverview(maintenance, this::locations, scheduler::nextBackup),
+                latest,
                 jobs,
                 sidecar));
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
@@ -338,6 +363,7 @@ public final class Backups implements Extension, AutoCloseable {
             schedule();
             queue.start();
             cluster.ifPresent(ClusterBackups::start);
+            latestSharing.ifPresent(RepeatingThread::start);
             started = true;
         }
     }
@@ -390,6 +416,7 @@ public final class Backups implements Extension, AutoCloseable {
     @Override
     public void close() {
         cluster.ifPresent(ClusterBackups::close);
+        latestSharing.ifPresent(thread -> thread.stop(CLOSE_TIMEOUT));
         queue.close();
         waitingBackups.close();
         stores.close();

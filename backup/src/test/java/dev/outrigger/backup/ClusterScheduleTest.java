@@ -3,14 +3,17 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.metrics.internal.ExpositionFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterScheduleTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration LONGEST_DELAY = Duration.ofMinutes(5);
 
     @TempDir
     Path directory;
@@ -28,9 +32,10 @@ class ClusterScheduleTest {
     void open() throws Exception {
         cluster = new TestCluster(
                 directory,
-                builder -> builder.policy(BackupPolicy.at(TestCluster.TEST_LOCATION)
-                        .backupEvery(HOUR, Duration.ZERO)
-                        .verifyEvery(HOUR)));
+                builder -> builder.maxWait(Duration.ofMinutes(20))
+                        .policy(BackupPolicy.at(TestCluster.TEST_LOCATION)
+                                .backupEvery(HOUR, Duration.ZERO)
+                                .verifyEvery(HOUR)));
     }
 
     @AfterEach
@@ -91,7 +96,7 @@ class ClusterScheduleTest {
         Awaitility.await()
                 .until(() -> cluster.nodes.values().stream()
                                 .flatMap(node -> node.jobs("schedule").stream())
-                                .filter(job -> job.longValue("attempts") > 0
+                                .filter(job -> job.longValue("attempts") + job.longValue("waits") > 0
                                         && !job.string("state").equals("running"))
                                 .count()
                         == 6);
@@ -100,6 +105,83 @@ class ClusterScheduleTest {
 
         Awaitility.await().until(() -> count("backup", "completed") == 1);
         assertThat(backups()).hasSize(1);
+    }
+
+    /** Lets the runs of all members wait for the plan store as often as they may, which takes half an hour. */
+    private void waitForThePlanStore() {
+        cluster.plans.setListener(new StepListener() {
+            @Override
+            public void before(String step) throws IOException {
+                if (!step.equals("list plans")) {
+                    throw new IOException("no majority");
+                }
+            }
+        });
+        for (int round = 1; round <= 7; round++) {
+            int waits = round;
+            advanceClock(round == 1 ? HOUR : LONGEST_DELAY);
+            Awaitility.await()
+                    .until(() -> cluster.nodes.values().stream()
+                                    .flatMap(node -> node.jobs("schedule").stream())
+                                    .filter(job -> job.longValue("waits") == waits)
+                                    .count()
+                            == 6);
+        }
+    }
+
+    private void awaitLatestFailure(String failure) {
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(cluster.nodes.values())
+                        .filteredOn(node -> node.reachable)
+                        .extracting(node -> TestNode.json(node.get("/backups"))
+                                .optionalString("latest_failure")
+                                .orElse("none"))
+                        .containsOnly(failure));
+    }
+
+    @Test
+    @Tag("slow")
+    void aScheduledBackupWaitsForThePlanStore() {
+        waitForThePlanStore();
+        cluster.plans.setListener(StepListener.NONE);
+        advanceClock(LONGEST_DELAY);
+
+        Awaitility.await().until(() -> count("backup", "completed") == 1);
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunThatIsGivenUpIsAFailedBackup() {
+        waitForThePlanStore();
+        advanceClock(LONGEST_DELAY);
+
+        awaitLatestFailure("was given up: the plan store of the cluster does not answer");
+        assertThat(MetricsText.of(cluster.node("n1").sidecar, ExpositionFormat.TEXT_0_0_4))
+                .contains("outrigger_backup_ended_total{status=\"failed\"} 1");
+    }
+
+    @Test
+    void allMembersTellOfAFailedBackupUntilAnyOfThemMakesAGoodOne() throws Exception {
+        cluster.nodes.values().forEach(node -> node.store.setHook(StoreHooks.refusing("403 AccessDenied")));
+        advance(1);
+        String failure = "failed: the store of backups does not answer, or refuses: 403 AccessDenied";
+        awaitLatestFailure(failure);
+        List<TestCluster.Node> nodes = cluster.nodes.values().stream()
+                .sorted(Comparator.comparing(node -> node.jobs("backup").isEmpty()))
+                .toList();
+        TestCluster.Node failed = nodes.get(0);
+        TestCluster.Node other = nodes.get(1);
+
+        failed.close();
+        other.close();
+        other.start();
+        awaitLatestFailure(failure);
+
+        failed.start();
+        cluster.nodes.values().forEach(node -> node.store.setHook(StoreHooks.NONE));
+        cluster.clock.advance(Duration.ofSeconds(1));
+        assertThat(other.post("/backup", TestNode.backupRequest("b1"))).contains("\"status\":\"completed\"");
+        awaitLatestFailure("none");
     }
 
     @Test

@@ -6,12 +6,16 @@ import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
@@ -33,6 +37,7 @@ final class TaskIndex {
     private final DueTimes dueTimes;
     private final TaskEventLogs eventLogs;
     private final int historyLimit;
+    private final Function<Collection<Task>, Set<TaskId>> kept;
     private final SecureRandom random = new SecureRandom();
 
     /** The time and the counter of the last id. Guarded by this. */
@@ -42,13 +47,21 @@ final class TaskIndex {
 
     /**
      * @param historyLimit the maximum number of ended tasks
+     * @param kept selects those that stay beyond it
      */
-    TaskIndex(TaskStore store, InstantSource clock, DueTimes dueTimes, TaskEventLogs eventLogs, int historyLimit) {
+    TaskIndex(
+            TaskStore store,
+            InstantSource clock,
+            DueTimes dueTimes,
+            TaskEventLogs eventLogs,
+            int historyLimit,
+            Function<Collection<Task>, Set<TaskId>> kept) {
         this.store = store;
         this.clock = clock;
         this.dueTimes = dueTimes;
         this.eventLogs = eventLogs;
         this.historyLimit = historyLimit;
+        this.kept = kept;
     }
 
     /**
@@ -143,8 +156,13 @@ final class TaskIndex {
                 .sorted(Comparator.comparing((Task task) -> task.finishedAt().orElseThrow())
                         .thenComparing(Task::id))
                 .toList();
+        List<Task> expired = new ArrayList<>(ended.subList(0, Math.max(0, ended.size() - historyLimit)));
+        if (!expired.isEmpty()) {
+            Set<TaskId> staying = kept.apply(newestFirst());
+            expired.removeIf(task -> staying.contains(task.id()));
+        }
         try {
-            for (Task task : ended.subList(0, Math.max(0, ended.size() - historyLimit))) {
+            for (Task task : expired) {
                 store.remove(task);
                 tasks.remove(task.id());
                 dueTimes.remove(task.id());
@@ -162,6 +180,10 @@ final class TaskIndex {
     /** Returns all tasks by id, the oldest first. The view is weakly consistent. */
     ConcurrentNavigableMap<TaskId, Task> tasks() {
         return tasks;
+    }
+
+    Collection<Task> newestFirst() {
+        return Collections.unmodifiableCollection(tasks.descendingMap().values());
     }
 
     /** Returns the number of tasks in each state. */

@@ -12,6 +12,7 @@ import dev.outrigger.task.TaskState;
 import dev.outrigger.task.internal.TaskRefusedException.Reason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -70,7 +71,8 @@ public final class TaskQueue implements AutoCloseable {
                 settings.clock,
                 new DueTimes(settings.clock, settings.nanoTime),
                 eventLogs,
-                settings.historyLimit);
+                settings.historyLimit,
+                settings.kept);
         this.types = new TaskTypes(settings.types);
         this.defaultExecutor = DaemonThreadPool.of("task", settings.workers);
         this.manualTicks = settings.executor.isPresent();
@@ -152,11 +154,14 @@ public final class TaskQueue implements AutoCloseable {
         return index.clock().instant();
     }
 
+    /** Returns a view of all tasks as they are stored, the newest first. Takes no lock. */
+    public Collection<Task> tasks() {
+        return index.newestFirst();
+    }
+
     /** Returns all tasks of one type, the newest first. Takes no lock. */
     public Stream<Task> tasks(String type) {
-        return index.tasks().descendingMap().values().stream()
-                .filter(task -> task.type().equals(type))
-                .map(workers::withProgress);
+        return tasks().stream().filter(task -> task.type().equals(type)).map(workers::withProgress);
     }
 
     /**

@@ -2,15 +2,20 @@ package dev.outrigger.task.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
+import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -27,6 +32,7 @@ public final class TaskQueueBuilder {
     int workers = 1;
     int maxPending = 10_000;
     int historyLimit = 1_000;
+    Function<Collection<Task>, Set<TaskId>> kept = tasks -> Set.of();
     Duration closeTimeout = Duration.ofSeconds(10);
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
@@ -71,6 +77,16 @@ public final class TaskQueueBuilder {
     /** Sets how many ended tasks are kept; the oldest are removed. Default: 1,000. */
     public TaskQueueBuilder historyLimit(int number) {
         this.historyLimit = requireAtLeast(0, "history limit", number);
+        return this;
+    }
+
+    /**
+     * Selects a few ended tasks that stay beyond the history limit. Default: none.
+     *
+     * @param selection receives all tasks, the newest first; must not call the queue
+     */
+    public TaskQueueBuilder keep(Function<Collection<Task>, Set<TaskId>> selection) {
+        this.kept = requireNonNull(selection, "selection");
         return this;
     }
 

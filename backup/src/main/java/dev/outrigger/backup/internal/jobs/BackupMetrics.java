@@ -111,14 +111,14 @@ public final class BackupMetrics {
     /**
      * Describes the last backup for people.
      *
-     * @param latestFailure of {@link BackupService#latestFailure}
+     * @param failures of {@link LatestBackups#describeFailures}
      */
-    public String lastBackup(Optional<String> latestFailure) {
+    public String lastBackup(Optional<String> failures) {
         String good = backup.lastSuccess()
                 .map(age -> "the last one that this node remembers was completed " + ago(age))
                 .orElse("this node remembers none that was completed");
         return good
-                + latestFailure.map(failure -> "; the latest " + failure).orElse("")
+                + failures.map(text -> "; " + text).orElse("")
                 + (damage.backups() > 0 ? "; damaged backups: " + damage.backups() : "");
     }
 
@@ -130,9 +130,10 @@ public final class BackupMetrics {
     }
 
     /** Returns the metrics of backups and restores, whose names begin with a prefix. */
-    public MetricsSource metrics(String prefix) {
+    public MetricsSource metrics(String prefix, LatestBackups latest) {
         List<MetricFamily> families = new ArrayList<>(backup.families(prefix + "_backup", "backups"));
         families.addAll(restore.families(prefix + "_restore", "restores"));
+        families.add(latest.metric(prefix + "_backup_latest_failure_timestamp_seconds"));
         families.add(damage.family(prefix + "_backup_shards"));
         families.addAll(rehearsals.families(prefix + "_backup"));
         families.add(MetricFamily.counter(

@@ -46,7 +46,6 @@ public final class BackupOverview {
     private final MaintenanceService maintenance;
     private final Supplier<Set<Location>> locations;
     private final Supplier<Optional<Instant>> nextBackup;
-    private final Supplier<Optional<String>> latestFailure;
     private final DaemonThreadPool threads = DaemonThreadPool.of("list", MAX_THREADS);
 
     /** The queries that are not answered yet. So a location that hangs has one thread, however often it is asked. */
@@ -60,17 +59,12 @@ public final class BackupOverview {
     /**
      * @param locations returns the known locations
      * @param nextBackup returns when the next scheduled backup is due
-     * @param latestFailure like {@link BackupService#latestFailure}
      */
     public BackupOverview(
-            MaintenanceService maintenance,
-            Supplier<Set<Location>> locations,
-            Supplier<Optional<Instant>> nextBackup,
-            Supplier<Optional<String>> latestFailure) {
+            MaintenanceService maintenance, Supplier<Set<Location>> locations, Supplier<Optional<Instant>> nextBackup) {
         this.maintenance = maintenance;
         this.locations = locations;
         this.nextBackup = nextBackup;
-        this.latestFailure = latestFailure;
     }
 
     /** A backup, and the restores that use it. */
@@ -83,14 +77,12 @@ public final class BackupOverview {
      * @param truncated whether there are more
      * @param locations why the backups at a location could not be listed now; empty if they were
      * @param nextBackup when the next scheduled backup is due on this node
-     * @param latestFailure what became of the latest backup of this node, if it is not complete
      */
     record Result(
             List<Found> backups,
             boolean truncated,
             TreeMap<String, Optional<String>> locations,
-            Optional<Instant> nextBackup,
-            Optional<String> latestFailure) {}
+            Optional<Instant> nextBackup) {}
 
     private record Query(Location location, int limit) {}
 
@@ -129,8 +121,7 @@ public final class BackupOverview {
                 backups.subList(0, Math.min(limit, backups.size())),
                 truncated || backups.size() > limit,
                 errors,
-                nextBackup.get(),
-                latestFailure.get());
+                nextBackup.get());
     }
 
     /** Lists the newest backups of each location. */

@@ -51,8 +51,9 @@ public final class BackupScheduler implements TaskHandler {
 
     private static final Log LOG = Log.of("outrigger.backup");
     /** A last run is in the future if it is later than this: the clocks of a cluster's members differ a little. */
-    private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofMinutes(1);
+    static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofMinutes(1);
 
+    private static final String ID_PREFIX = "auto-";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -60,6 +61,7 @@ public final class BackupScheduler implements TaskHandler {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Optional<ClusterSchedule> clusterSchedule;
+    private final BackupMetrics metrics;
 
     /** Set once, before the queue starts, because the queue and this handler need each other. */
     private volatile Optional<Services> services = Optional.empty();
@@ -69,7 +71,9 @@ public final class BackupScheduler implements TaskHandler {
             BackupPolicies policies,
             InstantSource clock,
             RandomGenerator random,
-            Optional<ClusterSchedule> clusterSchedule) {
+            Optional<ClusterSchedule> clusterSchedule,
+            BackupMetrics metrics) {
+        this.metrics = metrics;
         this.clusterSchedule = clusterSchedule;
         this.policies = policies;
         this.clock = clock;
@@ -183,7 +187,7 @@ public final class BackupScheduler implements TaskHandler {
     }
 
     @Override
-    public TaskResult run(TaskContext context) throws IOException, TaskFailure {
+    public TaskResult run(TaskContext context) throws TaskFailure {
         ScheduledJob job = ScheduledJob.decode(context.task().payload())
                 .orElseThrow(() -> TaskFailure.terminal("this is nothing that is done by the clock"));
         if (job.interval(policies).isEmpty()) {
@@ -204,7 +208,7 @@ public final class BackupScheduler implements TaskHandler {
      * Schedules the next run, whatever the result of this one, and tells whether this run may start. In a cluster only one member may start
      * it.
      */
-    private boolean mayRun(TaskContext context, ScheduledJob job) throws IOException {
+    private boolean mayRun(TaskContext context, ScheduledJob job) throws TaskFailure {
         Instant now = clock.instant();
         if (clusterSchedule.isEmpty()) {
             ensureNextScheduled(job, now);
@@ -217,6 +221,11 @@ public final class BackupScheduler implements TaskHandler {
             if (!tryClaimRun(clusterSchedule.get(), job, context.task().id(), now)) {
                 return false;
             }
+        } catch (IOException e) {
+            if (!context.mayWait() && job.kind().makesBackup()) {
+                metrics.backup().recordEnd("failed", now);
+            }
+            throw TaskFailure.waiting("the plan store of the cluster does not answer", e);
         } finally {
             ensureNextScheduled(
                     job, now); // Does nothing if a run is scheduled already. Does not depend on the register.
@@ -265,9 +274,14 @@ public final class BackupScheduler implements TaskHandler {
             return new BackupId(saved.get());
         }
         BackupId id = new BackupId(
-                "auto-" + TIME.format(clock.instant()) + "-" + String.format(Locale.ROOT, "%08x", random.nextInt()));
+                ID_PREFIX + TIME.format(clock.instant()) + "-" + String.format(Locale.ROOT, "%08x", random.nextInt()));
         context.save(id.value());
         return id;
+    }
+
+    /** Tells whether a backup has the id of a scheduled one. */
+    static boolean hasMade(BackupId id) {
+        return id.value().startsWith(ID_PREFIX);
     }
 
     private static boolean isFullBackup(Task backup, Location location) {

@@ -18,7 +18,6 @@ import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.task.internal.TaskQueue;
 import java.io.IOException;
 import java.util.List;
@@ -153,27 +152,6 @@ public final class BackupService {
                 .map(task -> BackupRequest.decode(task.payload()))
                 .anyMatch(request -> request.id().clientId().equals(id.clientId())
                         && request.location().equals(location.toString()));
-    }
-
-    /**
-     * Returns what became of the latest backup that has ended on this node, also in an earlier process, such as {@code failed: …}. Empty if it is
-     * complete, or if there was none.
-     */
-    public Optional<String> latestFailure() {
-        return queue.tasks(BackupTask.TYPE)
-                .filter(job -> job.state() == TaskState.COMPLETED || job.state() == TaskState.FAILED)
-                .findFirst()
-                .flatMap(BackupService::failure);
-    }
-
-    private static Optional<String> failure(Task job) {
-        if (job.state() == TaskState.FAILED) {
-            return Optional.of("failed: " + job.lastError().orElse("its job does not say why"));
-        }
-        return job.result()
-                .object()
-                .filter(result -> result.string("status").equals("partial"))
-                .map(result -> "lacks tables, which its job names");
     }
 
     /** Returns the locations that recorded jobs of this node have written to. They may contain files of incomplete backups. */

@@ -32,33 +32,42 @@ final class CatalogJson {
 
     private CatalogJson() {}
 
-    static byte[] page(BackupPage page) {
-        return JsonWriter.object(json -> json.objects("backups", page.backups(), (fields, entry) -> {
-                    write(fields, entry);
-                    writeRestores(fields, page.restores().getOrDefault(entry.id(), List.of()));
-                })
-                .field("truncated", page.truncated())
-                .field("next", page.next().orElse(null)));
+    static byte[] page(BackupPage page, Optional<EndedBackup> failure) {
+        return JsonWriter.object(json -> writeFailure(
+                json.objects("backups", page.backups(), (fields, entry) -> {
+                            write(fields, entry);
+                            writeRestores(fields, page.restores().getOrDefault(entry.id(), List.of()));
+                        })
+                        .field("truncated", page.truncated())
+                        .field("next", page.next().orElse(null)),
+                failure));
     }
 
     /**
      * Returns the backups of several locations: {@code {backups, truncated, next:null, locations:[{location, error}], next_backup_at,
-     * latest_failure}}.
+     * latest_failure, …}}.
      */
-    static byte[] overview(BackupOverview.Result result) {
-        return JsonWriter.object(json -> json.objects("backups", result.backups(), (fields, found) -> {
-                    write(fields, found.entry());
-                    writeRestores(fields, found.restores());
-                })
-                .field("truncated", result.truncated())
-                .nullField("next")
-                .objects(
-                        "locations",
-                        result.locations().entrySet(),
-                        (fields, location) -> fields.field("location", location.getKey())
-                                .field("error", location.getValue().orElse(null)))
-                .field("next_backup_at", result.nextBackup().orElse(null))
-                .field("latest_failure", result.latestFailure().orElse(null)));
+    static byte[] overview(BackupOverview.Result result, Optional<EndedBackup> failure) {
+        return JsonWriter.object(json -> writeFailure(
+                json.objects("backups", result.backups(), (fields, found) -> {
+                            write(fields, found.entry());
+                            writeRestores(fields, found.restores());
+                        })
+                        .field("truncated", result.truncated())
+                        .nullField("next")
+                        .objects(
+                                "locations",
+                                result.locations().entrySet(),
+                                (fields, location) -> fields.field("location", location.getKey())
+                                        .field("error", location.getValue().orElse(null)))
+                        .field("next_backup_at", result.nextBackup().orElse(null)),
+                failure));
+    }
+
+    private static void writeFailure(JsonWriter json, Optional<EndedBackup> failure) {
+        failure.ifPresent(backup -> json.field("latest_failure", backup.outcome())
+                .field("latest_failure_at", backup.at())
+                .field("latest_failure_location", backup.location()));
     }
 
     private static void write(JsonWriter json, BackupEntry entry) {

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.maintenance.BackupCatalog;
+import dev.outrigger.backup.internal.maintenance.BackupPage;
 import dev.outrigger.backup.internal.maintenance.BackupSelection;
 import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.RuleName;
@@ -55,8 +56,10 @@ public final class CatalogRoutes {
             .optional("warnings", DestructiveRequest.WARNINGS)
             .named("BackupJob");
 
-    private static final JsonSchema GC_JOB =
-            JsonSchema.object().field("job_id", JsonSchema.string()).field("status", JsonSchema.enumOf("running")).optional("warnings", DestructiveRequest.WARNINGS);
+    private static final JsonSchema GC_JOB = JsonSchema.object()
+            .field("job_id", JsonSchema.string())
+            .field("status", JsonSchema.enumOf("running"))
+            .optional("warnings", DestructiveRequest.WARNINGS);
 
     private static final JsonSchema RESTORE = JsonSchema.object()
             .field("restore_id", JsonSchema.string())
@@ -99,7 +102,9 @@ public final class CatalogRoutes {
                                             .field("location", JsonSchema.string())
                                             .field("error", JsonSchema.string().nullable())))
                             .optional("next_backup_at", JsonSchema.time().nullable())
-                            .optional("latest_failure", JsonSchema.string().nullable()));
+                            .optional("latest_failure", JsonSchema.string())
+                            .optional("latest_failure_at", JsonSchema.time())
+                            .optional("latest_failure_location", JsonSchema.string()));
 
     private static final Operation GET = OF_BACKUP
             .requiredQuery("location", JsonSchema.string(), "Where it lies.")
@@ -163,17 +168,24 @@ public final class CatalogRoutes {
 
     private final MaintenanceService maintenance;
     private final BackupOverview overview;
+    private final LatestBackups latest;
     private final JobResponse jobResponse;
 
-    private CatalogRoutes(MaintenanceService maintenance, BackupOverview overview, JobResponse jobResponse) {
+    private CatalogRoutes(
+            MaintenanceService maintenance, BackupOverview overview, LatestBackups latest, JobResponse jobResponse) {
         this.maintenance = maintenance;
         this.overview = overview;
+        this.latest = latest;
         this.jobResponse = jobResponse;
     }
 
     public static List<Route> of(
-            MaintenanceService maintenance, BackupOverview overview, JobResponse jobResponse, SidecarContext sidecar) {
-        CatalogRoutes routes = new CatalogRoutes(maintenance, overview, jobResponse);
+            MaintenanceService maintenance,
+            BackupOverview overview,
+            LatestBackups latest,
+            JobResponse jobResponse,
+            SidecarContext sidecar) {
+        CatalogRoutes routes = new CatalogRoutes(maintenance, overview, latest, jobResponse);
         String all = sidecar.adminPrefix() + "/backups";
         return List.of(
                 Route.get(all)
@@ -199,11 +211,13 @@ public final class CatalogRoutes {
                 Route.writing(Method.POST, all + "/{id}/verify")
                         .summary("Reads every byte of a backup")
                         .describedBy(VERIFY)
-                        .handledBy(ErrorMapping.wrap(request -> routes.submit(VerifyTask.TYPE, request, maintenance::verify))),
+                        .handledBy(ErrorMapping.wrap(
+                                request -> routes.submit(VerifyTask.TYPE, request, maintenance::verify))),
                 Route.writing(Method.POST, all + "/{id}/prove")
                         .summary("Rehearses the restore of a backup")
                         .describedBy(PROVE)
-                        .handledBy(ErrorMapping.wrap(request -> routes.submit(RehearsalTask.TYPE, request, maintenance::prove))),
+                        .handledBy(ErrorMapping.wrap(
+                                request -> routes.submit(RehearsalTask.TYPE, request, maintenance::prove))),
                 Route.writing(Method.POST, sidecar.adminPrefix() + "/gc")
                         .summary("Removes what is nobody's")
                         .describedBy(GC)
@@ -216,17 +230,21 @@ public final class CatalogRoutes {
             return listAll(request, limit);
         }
         Location location = location(request);
-        return Response.json(
-                200,
-                CatalogJson.page(
-                        maintenance.list(location, limit, request.query().first("cursor"))));
+        BackupPage page = maintenance.list(location, limit, request.query().first("cursor"));
+        Optional<EndedBackup> failure = latest.failures().stream()
+                .filter(backup -> backup.location().equals(location.toString()))
+                .findFirst();
+        return Response.json(200, CatalogJson.page(page, failure));
     }
 
     private Response listAll(Request request, int limit) throws IOException {
         if (request.query().first("cursor").isPresent()) {
             throw ErrorMapping.malformed("cursor: without a location (expected: the location of the page before)");
         }
-        Response all = Response.json(200, CatalogJson.overview(overview.list(limit)));
+        Response all = Response.json(
+                200,
+                CatalogJson.overview(
+                        overview.list(limit), latest.failures().stream().findFirst()));
         request.notes().periodic(); // The status page asks every half a minute.
         return all;
     }
@@ -263,7 +281,8 @@ public final class CatalogRoutes {
         Task job = unfinished
                 ? maintenance.deleteUnfinished(id, location, dryRun)
                 : maintenance.delete(id, location, last, dryRun);
-        return jobResponse.accepted(job, BackupJson.job(id, job.id(), dryRun ? "running" : "deleting", checked::writeWarnings));
+        return jobResponse.accepted(
+                job, BackupJson.job(id, job.id(), dryRun ? "running" : "deleting", checked::writeWarnings));
     }
 
     private Response forgetRestore(Request request) throws IOException, RejectedRequestException {
@@ -282,7 +301,8 @@ public final class CatalogRoutes {
         jobResponse.requireAccepting();
         maintenance.requireAllowed(location);
         request.notes().operation("gc").backend(location.toString());
-        return accepted(maintenance.submitGc(new MaintenanceRequest(location, Optional.empty(), false, dryRun)), checked);
+        return accepted(
+                maintenance.submitGc(new MaintenanceRequest(location, Optional.empty(), false, dryRun)), checked);
     }
 
     private Response deleteSelected(Request request) throws RejectedRequestException, IOException {
@@ -312,7 +332,8 @@ public final class CatalogRoutes {
     private Response accepted(Task job, DestructiveRequest checked) {
         return jobResponse.accepted(
                 job,
-                JsonWriter.object(json -> checked.writeWarnings(json.field("job_id", job.id().value()).field("status", "running"))));
+                JsonWriter.object(json -> checked.writeWarnings(
+                        json.field("job_id", job.id().value()).field("status", "running"))));
     }
 
     private static BackupId id(Request request) throws RejectedRequestException {

@@ -31,6 +31,10 @@ record ScheduledJob(Kind kind, Location location) {
             return this != REPAIR;
         }
 
+        boolean makesBackup() {
+            return this == BACKUP || this == REPAIR;
+        }
+
         private String label() {
             return name().toLowerCase(Locale.ROOT);
         }

@@ -19,6 +19,8 @@ export function render({ backups, jobs, routes, status }) {
     }
     const may = route => status?.may_write && routes.includes(route.replace('ADMIN/', ADMIN));
     return [
+        backups.latest_failure && h('p', { id: 'latest-failure', class: 'note word bad' },
+            `The backup of ${dateTime(backups.latest_failure_at)} to ${backups.latest_failure_location} ${backups.latest_failure}`),
         backups.locations?.filter(location => location.error).map(({ location, error }) =>
             h('p', { class: 'note word bad' }, `${location}: ${error}`)),
         may('POST ADMIN/backup') && backups.locations?.length > 0 && h('p', { class: 'bar' },

@@ -29,10 +29,10 @@ function restart({ cluster }, safety) {
         : [names(safe) || 'None now', `keep ${names(nodes.filter(node => node.answers && !node.restart_safe))} running`];
 }
 
-function lastGood({ backups, next_backup_at: next, latest_failure: failure }) {
+function lastGood({ backups, next_backup_at: next, latest_failure: failure, latest_failure_at: at }) {
     const good = backups.find(backup => backup.status === 'completed');
     const schedule = next ? `next ${until(next)}` : 'none is scheduled';
-    return [good ? `made ${ago(good.timestamp)}` : 'None', failure ? `${schedule}. The latest ${failure}` : schedule, BACKUPS];
+    return [good ? `made ${ago(good.timestamp)}` : 'None', failure ? `${schedule}. The latest, ${ago(at)}, ${failure}` : schedule, BACKUPS];
 }
 
 function lastProven({ backups }) {

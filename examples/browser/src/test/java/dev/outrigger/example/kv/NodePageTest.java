@@ -130,6 +130,26 @@ class NodePageTest {
     }
 
     @Test
+    void aFailedBackupIsNamedWithTimeAndReason() {
+        String location = "\",\"location\":\"file://" + data.resolve("backups") + "\"}";
+        drop("lower");
+        drop("upper");
+        node.post("/api/v1/backup", "{\"backup_id\":\"empty" + location);
+        node.post("/api/v1/restore", "{\"backup_id\":\"last" + location);
+        await().until(() -> node.get("/api/v1/status").body().contains("\"Not well: backup-latest\""));
+        browser.open(node.opsPort());
+        assertFirstScreen(
+                "failed-backup", "takes traffic", "backup-latest", "the backup of 20", " failed: ", "Repair the cause");
+        browser.await(() -> browser.text("#facts").contains("The latest, just now, failed: "));
+
+        browser.click("Backups");
+        browser.await(() -> browser.text("#latest-failure").contains(" failed: "));
+        browser.screenshot("failed-backup-list");
+        node.post("/api/v1/backup", "{\"backup_id\":\"good" + location);
+        awaitGreen();
+    }
+
+    @Test
     void eachChangeOfBackupsAsksForAName() {
         browser.click("Backups");
         browser.await(() -> browser.canClick("Back up now…"));

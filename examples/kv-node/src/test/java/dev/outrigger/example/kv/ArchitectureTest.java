@@ -69,7 +69,7 @@ class ArchitectureTest {
                 backup.internal.manifest backup.internal.restore backup.internal.transfer backup.spi
             cluster: backup backup.peer backup.internal.cluster backup.internal.restore backup.spi cluster.internal netty ops ops.cluster ops.health
             cluster.internal: cluster netty ops.cluster ops.health
-            concurrent: accesslog backup.internal.cluster backup.internal.jobs file.internal health.internal ops.health secrets task.internal
+            concurrent: accesslog backup backup.internal.cluster backup.internal.jobs file.internal health.internal ops.health secrets task.internal
             file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
             file.internal: backup.directory backup.internal.restore backup.store http.auth netty netty.internal.server netty.internal.tls \
                 ops.health secrets task.internal
