@@ -254,8 +254,8 @@ final class SidecarAssembly {
             routes.addAll(SecretRoutes.of(
                     config.secrets.get(), config.adminPrefix, config.isSingleNode(), context::isDraining));
         }
-        routes =
-                new ArrayList<>(DryRunGuard.protect(routes)); // Before the routes of the host, which may have dry runs.
+        // Before the routes of the host and of extensions, which may have dry runs without describing them.
+        routes = new ArrayList<>(DryRunGuard.protect(routes));
         routes.addAll(extensionRoutes);
         routes.add(RegistryRoute.of(table, config.availableRoutes(), requestMetrics));
         routes.add(OpenApiRoute.of(config.version, table, config.access.securityRequirements()));
