@@ -33,7 +33,6 @@ import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.restore.RehearsalSpace;
 import dev.outrigger.backup.internal.transfer.BackupContext;
 import dev.outrigger.backup.internal.transfer.RestoreContext;
-import dev.outrigger.backup.internal.transfer.RestorePriority;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
@@ -67,7 +66,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -132,11 +130,8 @@ public final class Backups implements Extension, AutoCloseable {
 
     Backups(BackupsBuilder settings, JobStores jobStores) {
         this.jobStores = jobStores;
-        this.stateCheck = new StateDirectoryCheck(settings.stateDirectory, jobStores.plans()::unreadable, () -> {
-            if (started && !scheduled) {
-                schedule();
-            }
-        });
+        this.stateCheck =
+                new StateDirectoryCheck(settings.stateDirectory, jobStores.plans()::unreadable, this::keepScheduled);
         this.stores = new ObjectStores(
                 AllowedLocations.of(settings.roots), settings.s3, settings.stateDirectory.resolve(JobStores.PARTS));
         this.hostTaskTypes = Set.copyOf(settings.hostTasks.keySet());
@@ -157,11 +152,11 @@ public final class Backups implements Extension, AutoCloseable {
         this.latestSharing = settings.membership()
                 .map(cluster ->
                         latest.sharing(jobStores.plans(), cluster.pollInterval().multipliedBy(POLLS_PER_SHARING)));
-        BackupContext backupContext = backupContext(settings);
+        BackupContext backupContext = JobContexts.backup(settings);
         LegacyDamage legacyDamage = new LegacyDamage(settings.opener.orElse(stores::open), backupContext);
         StoreAccess storeAccess = new StoreAccess(legacyDamage, settings.nodeId, settings.unconditionalAllowed);
-        RestoreContext restoreContext =
-                restoreContext(settings, jobStores, new DamageReporter(backupContext, storeAccess, metrics.damage()));
+        RestoreContext restoreContext = JobContexts.restore(
+                settings, jobStores, new DamageReporter(backupContext, storeAccess, metrics.damage()));
         RestoreProtection protection = new RestoreProtection(backupContext, storeAccess);
         this.cluster = settings.membership()
                 .map(cluster -> new ClusterBackups(
@@ -275,34 +270,6 @@ public final class Backups implements Extension, AutoCloseable {
         return new BackupsBuilder(nodeId, new Product(product, version), source, target, state);
     }
 
-    private static BackupContext backupContext(BackupsBuilder settings) {
-        return new BackupContext(
-                settings.nodeId,
-                settings.writer(),
-                UUID.randomUUID().toString(),
-                settings.product,
-                settings.source,
-                settings.signer(),
-                settings.throttle,
-                settings.parallelShards,
-                settings.compression,
-                settings.clock,
-                new SecureRandom());
-    }
-
-    private static RestoreContext restoreContext(
-            BackupsBuilder settings, JobStores jobStores, DamageReporter damageReporter) {
-        return new RestoreContext(
-                settings.product.name(),
-                settings.target,
-                jobStores.plans(),
-                settings.signer(),
-                settings.throttle,
-                settings.parallelShards,
-                damageReporter,
-                new RestorePriority());
-    }
-
     /** Creates the follow-up of an ended job. Its failure does not change the result of that job; the next start repeats the follow-up. */
     private static Consumer<Location> followUp(Consumer<Location> next) {
         return location -> {
@@ -382,6 +349,14 @@ public final class Backups implements Extension, AutoCloseable {
             scheduled = true;
         } catch (TaskRefusedException | TaskStoreException e) {
             LOG.warn("No scheduled job can be recorded. The check {} tries it again", StateDirectoryCheck.NAME, e);
+        }
+    }
+
+    private void keepScheduled() {
+        if (started && !scheduled) {
+            schedule();
+        } else if (started) {
+            scheduler.resumeCanceled();
         }
     }
 

@@ -57,6 +57,21 @@ class BackupSchedulerTest {
         start(new TestSidecar(), policies);
     }
 
+    @Test
+    void toCancelTheNextRunDoesNotEndTheSchedule() throws Exception {
+        start(hourly());
+        String next = node.jobs("schedule").get(0).string("id");
+        node.post("/jobs/" + next + "/cancel", "");
+        node.await(next, "canceled");
+
+        node.sidecar.checks.get("backup-state").check();
+        node.sidecar.checks.get("backup-state").check();
+
+        assertThat(node.jobs("schedule")).hasSize(2);
+        node.advance(HOUR);
+        awaitBackups(1);
+    }
+
     private static BackupPolicy hourly() {
         return BackupPolicy.at(TEST_LOCATION).backupEvery(HOUR, Duration.ZERO);
     }

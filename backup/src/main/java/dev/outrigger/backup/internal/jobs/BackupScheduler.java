@@ -7,7 +7,6 @@ import dev.outrigger.backup.internal.maintenance.BackupPolicies;
 import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.restore.RestorePlan;
-import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
@@ -24,6 +23,8 @@ import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
 import dev.outrigger.task.internal.TaskQueue;
+import dev.outrigger.task.internal.TaskRefusedException;
+import dev.outrigger.task.internal.TaskStoreException;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Starts scheduled backups, scrubs and rehearsals. The next run is a task with a due time. So it survives a restart, and no thread waits for it. Safe
@@ -131,14 +133,27 @@ public final class BackupScheduler implements TaskHandler {
      */
     public void updateSchedule() {
         pendingTasks().forEach(this::update);
-        for (BackupPolicy policy : policies.policies()) {
-            Location location = Location.parse(policy.location());
-            for (ScheduledJob.Kind kind : ScheduledJob.Kind.values()) {
-                if (kind.isRecurring()) {
-                    ensureNextScheduled(new ScheduledJob(kind, location), clock.instant());
-                }
-            }
+        recurringJobs().forEach(job -> ensureNextScheduled(job, clock.instant()));
+    }
+
+    /** Schedules the next run of each job whose task an operator has canceled. That skips one run, and must not end all backups. */
+    public void resumeCanceled() {
+        try {
+            recurringJobs()
+                    .filter(job -> !isActive(
+                            TYPE, task -> ScheduledJob.decode(task.payload()).equals(Optional.of(job))))
+                    .forEach(job -> ensureNextScheduled(job, clock.instant()));
+        } catch (TaskRefusedException | TaskStoreException e) {
+            LOG.debug("The next scheduled job cannot be recorded now", e);
         }
+    }
+
+    private Stream<ScheduledJob> recurringJobs() {
+        return policies.locations().stream()
+                .flatMap(location -> Stream.of(ScheduledJob.Kind.values())
+                        .filter(ScheduledJob.Kind::isRecurring)
+                        .map(kind -> new ScheduledJob(kind, location)))
+                .filter(job -> job.interval(policies).isPresent());
     }
 
     private void update(Task task) {

@@ -49,24 +49,16 @@ public final class MemberRestore {
     private final RestoreContext context;
     private final NodeAddress self;
     private final RestorePlans plans;
-    private final Stores stores;
+    private final BackupStores stores;
 
     /** The metadata of staged tables, so that they can be put in place even if the backup location is unavailable then. */
     private final Map<Staging, TableMetadata> metadataCache = new ConcurrentHashMap<>();
 
-    public MemberRestore(RestoreContext context, NodeAddress self, RestorePlans plans, Stores stores) {
+    public MemberRestore(RestoreContext context, NodeAddress self, RestorePlans plans, BackupStores stores) {
         this.context = context;
         this.self = self;
         this.plans = plans;
         this.stores = stores;
-    }
-
-    /** Opens stores of backups. */
-    @FunctionalInterface
-    public interface Stores {
-
-        /** Opens the store at an allowed location; the caller closes it. */
-        ObjectStore open(String location) throws IOException, RejectedRequestException;
     }
 
     /** A step for a table that is not live. */

@@ -33,7 +33,7 @@ public final class RestoreJob {
     private final RestoreId restore;
 
     /** Creates a job for a restore whose plan is stored. */
-    public RestoreJob(RestoreContext context, RestoreId restore, MemberRestore.Stores stores) {
+    public RestoreJob(RestoreContext context, RestoreId restore, BackupStores stores) {
         this.context = context;
         this.restore = restore;
         this.plans = new RestorePlans(context.plans());

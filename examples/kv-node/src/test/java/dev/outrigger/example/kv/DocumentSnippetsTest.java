@@ -80,7 +80,8 @@ class DocumentSnippetsTest {
                     .toList();
             return documents.stream()
                     .flatMap(DocumentSnippetsTest::snippetsOf)
-                    .filter(snippet -> !snippet.isRecipe() && !snippet.className().equals("LogStoreSidecar"));
+                    .filter(snippet ->
+                            !snippet.isRecipe() && !snippet.className().equals("LogStoreSidecar"));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.outrigger.example.hosts;
 
-import java.util.concurrent.locks.LockSupport;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import dev.outrigger.backup.spi.TableName;
@@ -16,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** A host with the table {@code live}, to which a thread writes without a pause. It opens no other table. */
