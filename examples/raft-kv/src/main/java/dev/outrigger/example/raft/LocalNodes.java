@@ -16,11 +16,14 @@ final class LocalNodes implements AutoCloseable {
     }
 
     /**
-     * Starts the nodes one after another. None waits for a leader, since it takes several nodes to elect one.
+     * Starts the nodes one after another. All listen first, since each waits for an answer of the others. None waits for a leader.
      *
-     * @throws IOException as {@link RaftNode#start} does; the caller still has to close the nodes
+     * @throws IOException as {@link RaftNode#listen} and {@link RaftNode#start} do; the caller still has to close the nodes
      */
     void start() throws IOException {
+        for (RaftNode node : nodes) {
+            node.listen();
+        }
         for (RaftNode node : nodes) {
             node.start();
         }

@@ -20,6 +20,7 @@ import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.ops.OptionalRoute;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,9 +43,10 @@ final class RaftNode implements AutoCloseable {
     private final Options options;
     private final Closer closer = new Closer();
     private final Closer sidecarCloser = new Closer();
+    private Optional<Parts> listening = Optional.empty(); // used by the thread that starts only
 
     /**
-     * Creates a node. {@link #start} starts it.
+     * Creates a node. {@link #listen} and {@link #start} start it.
      *
      * @param self the address of this node
      */
@@ -54,13 +56,13 @@ final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Starts all parts. Returns when the node answers requests; it answers with {@code -CLUSTERDOWN} until a majority of the nodes runs.
+     * Creates all parts and binds their ports.
      *
      * @throws IOException if a port cannot be bound, or the data cannot be read
      * @throws dev.outrigger.netty.SidecarStartException if the port of the sidecar cannot be bound
      * @throws dev.outrigger.example.kv.store.StoreException if the data directory cannot be used, or the node is closed while it starts
      */
-    void start() throws IOException {
+    void listen() throws IOException {
         DataDirectory directory = closer.register(
                 "data directory", DataDirectory.open(options.data().resolve(self.id())));
         RaftEngine engine = closer.register("engine", new RaftEngine(settings(directory)));
@@ -72,11 +74,21 @@ final class RaftNode implements AutoCloseable {
         sidecarCloser.register("sidecar", sidecar(observability, backups));
         RespServer resp = closer.register("RESP server", respServer(engine, directory, workers, observability));
         observability.setRespAddress(resp.address());
-        engine.start();
-        observability.start();
-        backups.start();
+        engine.listen();
+        listening = Optional.of(new Parts(engine, observability, backups));
+    }
+
+    /**
+     * Starts the parts, after {@link #listen}. Waits for other nodes and fails as {@link RaftEngine#start} does. Afterwards the node answers
+     * with {@code -CLUSTERDOWN} until a majority of the nodes runs.
+     */
+    void start() throws IOException {
+        Parts parts = listening.orElseThrow();
+        parts.engine().start();
+        parts.observability().start();
+        parts.backups().start();
         if (options.node().isPresent()) { // else all nodes stop together
-            closer.register("leadership", engine.membership()::transferLeadership);
+            closer.register("leadership", parts.engine().membership()::transferLeadership);
         }
     }
 
@@ -135,4 +147,6 @@ final class RaftNode implements AutoCloseable {
         String version = RaftNode.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
     }
+
+    private record Parts(RaftEngine engine, Observability observability, Backups backups) {}
 }

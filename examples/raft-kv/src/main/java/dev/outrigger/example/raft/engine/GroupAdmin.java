@@ -55,6 +55,11 @@ final class GroupAdmin {
         setConfiguration(group, arguments);
     }
 
+    /** Returns whether another node counts this one as a member of a group. */
+    boolean isMemberOnPeers(GroupName group) {
+        return router.isMemberOnPeers(group);
+    }
+
     /** Returns the members of a group from its leader, or from this node if the leader does not answer. */
     private Collection<RaftPeer> currentMembers(GroupName group) {
         Optional<RaftPeerId> leader = divisions.leader(group).filter(id -> !id.equals(divisions.self()));

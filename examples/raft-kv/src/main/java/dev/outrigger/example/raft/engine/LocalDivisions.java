@@ -84,18 +84,11 @@ final class LocalDivisions {
         server = Optional.of(made);
     }
 
-    /** Registers the groups that the server has found on the disk and started. */
-    void registerExisting() throws IOException {
-        RaftServer running = server.orElseThrow();
-        for (var id : running.getGroupIds()) {
-            Optional<GroupName> name = groupName(id);
-            if (name.isPresent()) {
-                divisions.put(name.get(), running.getDivision(id));
-            }
-        }
-    }
-
-    /** Opens a replica if it is not open. */
+    /**
+     * Opens a replica if it is not open, and creates it if it does not exist.
+     *
+     * @param members the members of the group until its log names others
+     */
     void open(GroupName group, Collection<RaftPeer> members) throws IOException {
         if (divisions.containsKey(group)) {
             return;
@@ -103,7 +96,7 @@ final class LocalDivisions {
         RaftServer running = server.orElseThrow();
         RaftGroup definition = RaftGroup.valueOf(groupId(group), members);
         RaftClientReply reply = running.groupManagement(
-                GroupManagementRequest.newAdd(ClientId.randomId(), self, CallId.getAndIncrement(), definition));
+                GroupManagementRequest.newAdd(ClientId.randomId(), self, CallId.getAndIncrement(), definition, false));
         if (!reply.isSuccess()) {
             throw new IOException("the replica of " + group + " cannot be opened", reply.getException());
         }

@@ -37,6 +37,18 @@ public record MemberAddress(String id, String host, int raftPort, int respPort, 
         return host + ":" + raftPort;
     }
 
+    /** Returns whether {@code host:port} is the address for Raft messages, perhaps under another name of the host. */
+    boolean isAt(String endpoint) {
+        return RaftIds.socketAddress(endpoint).equals(RaftIds.socketAddress(raftEndpoint()));
+    }
+
+    /** Returns the message for a member that the others know at another address. */
+    String movedFrom(String endpoint) {
+        return id + ": " + raftEndpoint() + " (expected: " + endpoint + ", where the other members look for it)."
+                + " Start it there, or start a node with another name and --join. POST /cluster/down on another member"
+                + " removes the former one";
+    }
+
     private static void requirePort(String name, int port) {
         if (port < 1 || port > HIGHEST_PORT) {
             throw new IllegalArgumentException(name + ": " + port + " (expected: 1 to " + HIGHEST_PORT + ")");

@@ -2,8 +2,10 @@ package dev.outrigger.example.raft.engine;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.example.raft.store.RegisterState;
 import dev.outrigger.example.raft.store.WireReader;
 import dev.outrigger.example.raft.store.WireWriter;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -21,6 +23,15 @@ final class MemberRegistry {
         this.metadata = requireNonNull(metadata, "metadata");
     }
 
+    /** Returns the members from the database of a replica that is not open. After a crash they are outdated or missing. */
+    static List<MemberView> listStored(RegisterState state) throws IOException {
+        return state.list(PREFIX).stream().map(entry -> decode(entry.value())).toList();
+    }
+
+    List<MemberView> list() {
+        return members(metadata.list(PREFIX));
+    }
+
     /** Returns the members from this node's replica, sorted by id. */
     List<MemberView> listLocal() {
         return members(metadata.listLocal(PREFIX));
@@ -29,13 +40,6 @@ final class MemberRegistry {
     /** Returns a member from the replicas of the other members. */
     Optional<MemberView> findOnPeers(String id) {
         return members(metadata.listFromPeers(PREFIX)).stream()
-                .filter(member -> member.address().id().equals(id))
-                .findFirst();
-    }
-
-    /** Returns what any other member knows about a member, perhaps from the past. Also works before this node's replicas are open. */
-    Optional<MemberView> findOnAnyPeer(String id) {
-        return members(metadata.listFromEachPeer(PREFIX)).stream()
                 .filter(member -> member.address().id().equals(id))
                 .findFirst();
     }
@@ -93,7 +97,11 @@ final class MemberRegistry {
     }
 
     private static MemberView decode(Register register) {
-        WireReader in = new WireReader(register.value());
+        return decode(register.value());
+    }
+
+    private static MemberView decode(byte[] value) {
+        WireReader in = new WireReader(value);
         String id = in.text();
         String host = in.text();
         int raft = Math.toIntExact(in.number());

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,7 @@ final class MembershipWorker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipWorker.class);
     private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final long NO_UID = 0;
 
     private final MemberAddress self;
     private final boolean joining;
@@ -66,7 +68,7 @@ final class MembershipWorker implements AutoCloseable {
     }
 
     long uid() {
-        return identity.map(NodeIdentity::uid).orElse(0L);
+        return identity.map(NodeIdentity::uid).orElse(NO_UID);
     }
 
     /** Implements {@link Membership#isRemoved}. */
@@ -163,6 +165,7 @@ final class MembershipWorker implements AutoCloseable {
         registerIfMissing();
         joinGroups();
         removeDownMembers();
+        recordClusterIfMissing();
     }
 
     /** If the other members have removed this node, deletes its old data and joins as a new node. */
@@ -211,9 +214,19 @@ final class MembershipWorker implements AutoCloseable {
             }
             return;
         }
-        if (!memberRegistry.create(joiningMember(known))) {
+        if (followsUnregisteredMember()) {
+            memberRegistry.create(new MemberView(
+                    self, NO_UID, MemberState.DOWN, divisions.groups().size()));
+        } else if (!memberRegistry.create(joiningMember(known))) {
             memberRegistry.update(self.id(), member -> member.uid() == known.uid() ? member : replace(member, known));
         }
+    }
+
+    /** Returns whether a former node with this name is a voter without an entry: a founder votes before it has registered. */
+    private boolean followsUnregisteredMember() {
+        return divisions.anyDivision(GroupName.METADATA).isEmpty()
+                && memberRegistry.find(self.id()).isEmpty()
+                && groupAdmin.isMemberOnPeers(GroupName.METADATA);
     }
 
     /** Lets the others first remove the former member with this name from all groups: as a voter, it would miss its votes and its data. */
@@ -279,6 +292,17 @@ final class MembershipWorker implements AutoCloseable {
                     member -> member.state() == MemberState.DOWN
                             ? with(member, MemberState.DOWN, Math.min(now, member.groups()))
                             : member);
+        }
+    }
+
+    /** Gives an id to a cluster that was founded without one. */
+    private void recordClusterIfMissing() throws IOException {
+        NodeIdentity known = identity.orElseThrow();
+        if (known.cluster().isEmpty() && localView().isPresent()) {
+            Stream<Long> uids = memberRegistry.list().stream().map(MemberView::uid);
+            known.recordCluster(new ClusterId(Stream.concat(uids, Stream.of(known.uid()))
+                    .filter(uid -> uid != NO_UID)
+                    .toList()));
         }
     }
 

@@ -11,7 +11,6 @@ import dev.outrigger.example.raft.store.WireReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.apache.ratis.protocol.RaftClientRequest;
 
 /**
  * Named values that all nodes share. A value can only be changed by a caller that knows its latest version.
@@ -83,21 +82,6 @@ public final class Metadata {
     /** Returns the registers whose keys start with a prefix from the other members. */
     List<Register> listFromPeers(String prefix) {
         return registers(router.readFromPeers(GroupName.METADATA, prefix.getBytes(UTF_8)));
-    }
-
-    /** Returns the registers whose keys start with a prefix from each other member that answers. They may be outdated. */
-    List<Register> listFromEachPeer(String prefix) {
-        return router
-                .readEachPeer(GroupName.METADATA, RaftClientRequest.staleReadRequestType(0), prefix.getBytes(UTF_8))
-                .stream()
-                .flatMap(answer -> registers(answer).stream())
-                .toList();
-    }
-
-    /** Returns whether another member leads the metadata now. */
-    boolean isLedByPeer() {
-        return !router.readEachPeer(GroupName.METADATA, RaftClientRequest.readRequestType(), new byte[0])
-                .isEmpty();
     }
 
     private static List<Register> registers(byte[] answer) {

@@ -9,26 +9,30 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Optional;
 
 /**
- * The identity of the node of a data directory: a unique number, and how the node became a member. Stored in a file with one line, such as
- * {@code 81985529216486895 FOUNDER}. Not safe for use by several threads.
+ * The identity of the node of a data directory: a unique number, how the node became a member, and the {@link ClusterId} if it is known.
+ * Stored in a file with one line, such as {@code 42 FOUNDER 17-42-93}. One thread at a time changes it; any thread may read.
  */
 final class NodeIdentity {
 
     private final Path file;
-    private long uid;
-    private MembershipStatus status;
-    private boolean isNew;
+    private final boolean hadData;
+    private volatile long uid;
+    private volatile MembershipStatus status = MembershipStatus.FOUNDING;
+    private volatile Optional<ClusterId> cluster = Optional.empty();
+    private volatile boolean isNew;
 
-    private NodeIdentity(Path file, long uid, MembershipStatus way) {
+    private NodeIdentity(Path file, boolean hadData) {
         this.file = file;
-        this.uid = uid;
-        this.status = way;
+        this.hadData = hadData;
     }
 
     /** How a node became a member, or that it is no member any more. */
     enum MembershipStatus {
+        /** The node waits for the other founders, or creates its replicas. */
+        FOUNDING,
         /** The node is one of the first members of the cluster. */
         FOUNDER,
         /** The node joined a running cluster. */
@@ -38,29 +42,29 @@ final class NodeIdentity {
     }
 
     /**
-     * Reads the identity, or creates a new one.
+     * Reads the identity, or creates a new one. A member that has lost its data is a new node too.
      *
      * @param joining whether a new node joins a running cluster
+     * @param hasData whether the directory has a replica of the metadata
      * @throws IOException if the file cannot be read or written, or the node has left and does not join again
      */
-    static NodeIdentity open(Path directory, boolean joining) throws IOException {
-        Path file = requireNonNull(directory, "directory").resolve("identity");
-        if (Files.notExists(file)) {
-            Files.createDirectories(directory);
-            NodeIdentity fresh =
-                    new NodeIdentity(file, newUid(), joining ? MembershipStatus.JOINER : MembershipStatus.FOUNDER);
-            fresh.isNew = true;
-            fresh.write();
-            return fresh;
+    static NodeIdentity open(Path directory, boolean joining, boolean hasData) throws IOException {
+        Files.createDirectories(directory);
+        NodeIdentity identity = new NodeIdentity(directory.resolve("identity"), hasData);
+        boolean exists = !Files.notExists(identity.file);
+        if (exists) {
+            identity.read();
         }
-        NodeIdentity found = read(file);
-        if (found.status == MembershipStatus.GONE && !joining) {
+        boolean hasLeft = identity.status == MembershipStatus.GONE;
+        if (hasLeft && !joining) {
             throw new IOException("this node has left the cluster, or has lost its data (expected: --join)");
         }
-        if (found.status == MembershipStatus.GONE) {
-            found.reset();
+        if (!exists || hasLeft || (!hasData && (joining || !identity.isFounding()))) {
+            MembershipStatus founder = hasData ? MembershipStatus.FOUNDER : MembershipStatus.FOUNDING;
+            identity.cluster = Optional.empty();
+            identity.renew(joining ? MembershipStatus.JOINER : founder);
         }
-        return found;
+        return identity;
     }
 
     long uid() {
@@ -72,16 +76,37 @@ final class NodeIdentity {
         return isNew;
     }
 
-    boolean isFounder() {
-        return status == MembershipStatus.FOUNDER;
+    /** Returns whether the directory had data when the node started. */
+    boolean hadData() {
+        return hadData;
     }
 
-    /** Creates a new identity for a node that joins again. */
-    void reset() throws IOException {
-        uid = newUid();
-        status = MembershipStatus.JOINER;
-        isNew = true;
+    boolean isFounder() {
+        return status == MembershipStatus.FOUNDER || isFounding();
+    }
+
+    boolean isFounding() {
+        return status == MembershipStatus.FOUNDING;
+    }
+
+    Optional<ClusterId> cluster() {
+        return cluster;
+    }
+
+    void recordCluster(ClusterId id) throws IOException {
+        cluster = Optional.of(id);
         write();
+    }
+
+    /** Records that all replicas exist. From now on a missing one is a lost one. */
+    void markFounded() throws IOException {
+        status = MembershipStatus.FOUNDER;
+        write();
+    }
+
+    /** Creates a new identity for a node that joins its cluster again. */
+    void reset() throws IOException {
+        renew(MembershipStatus.JOINER);
     }
 
     /** Records that the node has left. */
@@ -90,24 +115,29 @@ final class NodeIdentity {
         write();
     }
 
-    private static NodeIdentity read(Path file) throws IOException {
+    private void renew(MembershipStatus way) throws IOException {
+        uid = new SecureRandom().nextLong() >>> 1;
+        status = way;
+        isNew = true;
+        write();
+    }
+
+    private void read() throws IOException {
         String[] words = Files.readString(file, US_ASCII).strip().split(" ", -1);
         try {
-            return new NodeIdentity(file, Long.parseLong(words[0]), MembershipStatus.valueOf(words[1]));
+            uid = Long.parseLong(words[0]);
+            status = MembershipStatus.valueOf(words[1]);
+            cluster = words.length > 2 ? Optional.of(ClusterId.parse(words[2])) : Optional.empty();
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw new IOException(file + ": malformed (expected: NUMBER WAY)", e);
+            throw new IOException(file + ": malformed (expected: NUMBER WAY [CLUSTER])", e);
         }
     }
 
     private void write() throws IOException {
         Path next = file.resolveSibling("identity.new");
-        Files.writeString(next, uid + " " + status + "\n", US_ASCII);
+        Files.writeString(next, uid + " " + status + cluster.map(id -> " " + id).orElse("") + "\n", US_ASCII);
         Directories.force(next);
         Files.move(next, file, ATOMIC_MOVE);
         Directories.force(requireNonNull(file.getParent()));
-    }
-
-    private static long newUid() {
-        return new SecureRandom().nextLong() >>> 1;
     }
 }

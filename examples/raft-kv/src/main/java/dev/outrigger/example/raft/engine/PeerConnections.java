@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.RaftPeer;
@@ -38,6 +39,11 @@ final class PeerConnections implements AutoCloseable {
 
     boolean contains(RaftPeerId id) {
         return peers.containsKey(id);
+    }
+
+    /** Returns the {@code host:port} of a peer: the first that was added, as in Raft. */
+    Optional<String> endpoint(RaftPeerId id) {
+        return Optional.ofNullable(peers.get(id)).map(RaftPeer::getAddress);
     }
 
     /** Returns the peers, sorted by id. */

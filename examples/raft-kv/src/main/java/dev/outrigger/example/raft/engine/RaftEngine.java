@@ -3,8 +3,10 @@ package dev.outrigger.example.raft.engine;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.example.kv.store.StoreException;
-import dev.outrigger.example.raft.store.Directories;
+import dev.outrigger.example.kv.store.StoreException.Reason;
+import dev.outrigger.example.raft.store.RegisterState;
 import dev.outrigger.example.raft.store.ReplicaDirectory;
+import dev.outrigger.example.raft.store.ReplicaStore;
 import dev.outrigger.example.raft.store.StoreResources;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,8 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -21,8 +21,10 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.StateMachine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node of the cluster: its replicas of all groups, the access to their leaders, and the membership.
@@ -32,6 +34,9 @@ import org.apache.ratis.statemachine.StateMachine;
  * what this node knows.
  */
 public final class RaftEngine implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftEngine.class);
+    private static final Duration HANDSHAKE_INTERVAL = Duration.ofMillis(100);
 
     /** The timeout of one attempt to repair a replica. Afterwards the replica first tries to apply the entry again. */
     private static final Duration REPAIR_TIMEOUT = Duration.ofSeconds(2);
@@ -43,19 +48,23 @@ public final class RaftEngine implements AutoCloseable {
     private final DivisionViews views;
     private final ClusterKeys keys;
     private final Metadata metadata;
-    private final FormerMemberCheck formerMemberCheck;
+    private final StoredGroups stored;
+    private final Handshake handshake;
     private final MembershipWorker membershipWorker;
     private final Membership membership;
     private final ChangeNotifier changeNotifier;
     private final List<LocalShard> localShards;
     private final CheckpointRepair replicaRepair;
     private Optional<StoreResources> resources = Optional.empty(); // guarded by this
+    private Optional<Admission> admission = Optional.empty(); // guarded by this
     private boolean closed; // guarded by this
 
     /** Creates an engine. {@link #start} starts it. */
     public RaftEngine(RaftEngineSettings settings) {
         this.settings = requireNonNull(settings, "settings");
-        this.properties = RaftTuning.of(settings, settings.directory().resolve("raft"));
+        this.properties = RaftTuning.of(settings);
+        this.stored = new StoredGroups(settings.directory().resolve("raft"), settings.clusterName());
+        this.handshake = new Handshake(settings.clusterName(), settings.self().id());
         List<GroupName> groups = RaftIds.groups(settings.shards());
         this.divisions = new LocalDivisions(
                 settings.clusterName(), RaftIds.peerId(settings.self().id()), groups);
@@ -71,10 +80,9 @@ public final class RaftEngine implements AutoCloseable {
         this.keys = new ClusterKeys(router, settings.shards());
         this.metadata = new Metadata(router, divisions);
         MemberRegistry book = new MemberRegistry(metadata);
-        this.formerMemberCheck = new FormerMemberCheck(settings.self(), divisions, metadata, book);
         this.changeNotifier = new ChangeNotifier(views, book);
         this.membershipWorker = new MembershipWorker(
-                settings.self(), settings.joining(), divisions, configurations, book, () -> openReplicas(List.of()));
+                settings.self(), settings.joining(), divisions, configurations, book, this::openEmptyReplicas);
         this.membership = new Membership(settings.self().id(), groups.size(), book, membershipWorker);
         this.localShards = groups.stream()
                 .filter(group -> group.shard().isPresent())
@@ -83,43 +91,51 @@ public final class RaftEngine implements AutoCloseable {
     }
 
     /**
-     * Opens this node's replicas, or starts to join the cluster. Returns when the replicas are open. Elections and joining continue in the
-     * background.
+     * Binds the Raft port, so that other nodes can ask for the cluster of this one. A thread that starts several nodes calls this for all of
+     * them before {@link #start}. Does nothing the second time.
      *
-     * @throws IOException if the port cannot be bound, the data cannot be read, or the node must join instead; the caller closes the engine then
+     * @throws IOException if the port cannot be bound, or the data cannot be read; the caller closes the engine then
      */
-    public synchronized void start() throws IOException {
-        refuseOtherCluster();
-        NodeIdentity identity = NodeIdentity.open(settings.directory(), settings.joining());
+    public synchronized void listen() throws IOException {
+        requireNotClosed();
+        if (admission.isPresent()) {
+            return;
+        }
+        stored.requireOnly(divisions.groups());
+        NodeIdentity identity =
+                NodeIdentity.open(settings.directory(), settings.joining(), stored.contains(GroupName.METADATA));
         resources = Optional.of(StoreResources.open(settings.directory().resolve("native")));
+        Admission created = new Admission(settings.self(), identity, otherMembers(), storedUids(identity));
+        admission = Optional.of(created);
+        // A new server opens all groups in its directory, so it learns the real one afterwards.
+        RaftServerConfigKeys.setStorageDir(
+                properties, List.of(stored.directory().resolve("none").toFile()));
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(divisions.self())
                 .setStateMachineRegistry(this::createStateMachine)
                 .setProperties(properties)
-                .setOption(RaftStorage.StartupOption.RECOVER)
+                .setParameters(handshake.serverParameters(created::claim, peers))
                 .build();
+        RaftServerConfigKeys.setStorageDir(
+                properties, List.of(stored.directory().toFile()));
         divisions.setServer(server);
         server.start();
-        divisions.registerExisting();
-        formerMemberCheck.check(identity);
-        if (identity.isFounder()) {
-            openReplicas(initialPeers());
-        }
-        divisions.markOpen();
-        membershipWorker.start(identity);
-        changeNotifier.start();
     }
 
-    /** Raft would refuse the data too, but leave threads. */
-    private void refuseOtherCluster() throws IOException {
-        Set<String> known = divisions.groups().stream()
-                .map(group -> divisions.groupId(group).getUuid().toString())
-                .collect(Collectors.toSet());
-        for (Path group : Directories.list(settings.directory().resolve("raft"))) {
-            String id = String.valueOf(group.getFileName());
-            if (id.matches("[0-9a-f-]{36}") && !known.contains(id)) {
-                throw new IOException("data: of another cluster (expected: of '" + settings.clusterName()
-                        + "', or --cluster-name as before)");
+    /**
+     * Opens this node's replicas, or starts to join the cluster. Before that it waits without a time limit: a new cluster for all its
+     * founders, any other node for one more member. Elections and joining continue in the background.
+     *
+     * @throws IOException as {@link #listen} does, or if the data is of another cluster, or the node must join instead; the caller closes
+     *     the engine then
+     * @throws StoreException with {@link Reason#CLOSED} if the engine is closed or the thread is interrupted meanwhile
+     */
+    public void start() throws IOException {
+        listen();
+        while (!tryOpen(askOthers())) {
+            Deadline.after(HANDSHAKE_INTERVAL).sleep(HANDSHAKE_INTERVAL);
+            if (Thread.currentThread().isInterrupted()) {
+                throw new StoreException(Reason.CLOSED, "the start was interrupted");
             }
         }
     }
@@ -179,10 +195,85 @@ public final class RaftEngine implements AutoCloseable {
         resources.ifPresent(StoreResources::close);
     }
 
-    private void openReplicas(List<RaftPeer> members) throws IOException {
-        for (GroupName group : divisions.groups()) {
-            divisions.open(group, members);
+    private void requireNotClosed() {
+        if (closed) {
+            throw new StoreException(Reason.CLOSED, "the node is closed");
         }
+    }
+
+    /** Returns the names of the other members. Those in the data count, since members come and go while the settings stay. */
+    private List<String> otherMembers() throws IOException {
+        List<RaftPeer> members = stored.members(GroupName.METADATA);
+        peers.add(members);
+        for (RaftPeer member : members) {
+            if (members.size() > 1 && isSelf(member) && !settings.self().isAt(member.getAddress())) {
+                LOG.warn(settings.self().movedFrom(member.getAddress())); // only a warning: its data must open
+            }
+        }
+        return (members.isEmpty() ? initialPeers() : members)
+                .stream()
+                        .filter(peer -> !isSelf(peer))
+                        .map(peer -> peer.getId().toString())
+                        .toList();
+    }
+
+    private List<Long> storedUids(NodeIdentity identity) throws IOException {
+        if (identity.cluster().isPresent() || !identity.hadData()) {
+            return List.of();
+        }
+        try (ReplicaStore store = ReplicaStore.open(resources.orElseThrow(), replicaDirectory(GroupName.METADATA))) {
+            return MemberRegistry.listStored(new RegisterState(store)).stream()
+                    .map(MemberView::uid)
+                    .toList();
+        }
+    }
+
+    private List<Handshake.Answer> askOthers() {
+        return peers.all().stream()
+                .filter(peer -> !isSelf(peer))
+                .flatMap(peer -> handshake.ask(peer).stream())
+                .toList();
+    }
+
+    private synchronized boolean tryOpen(List<Handshake.Answer> answers) throws IOException {
+        requireNotClosed();
+        if (!admission.orElseThrow().admits(answers)) {
+            return false;
+        }
+        NodeIdentity identity = admission.orElseThrow().identity();
+        for (GroupName group : divisions.groups()) {
+            openReplica(group, identity);
+        }
+        if (identity.isFounding()) {
+            identity.markFounded();
+        }
+        divisions.markOpen();
+        membershipWorker.start(identity);
+        changeNotifier.add(() -> peers.add(divisions.members(GroupName.METADATA))); // for the handshake
+        changeNotifier.start();
+        return true;
+    }
+
+    private void openReplica(GroupName group, NodeIdentity identity) throws IOException {
+        if (stored.contains(group) || identity.isFounding()) {
+            // Raft does not store the founders of a group before its first election.
+            boolean needsFounders =
+                    identity.isFounder() && stored.members(group).isEmpty();
+            divisions.open(group, needsFounders ? initialPeers() : List.of());
+        } else if (identity.isFounder()) {
+            LOG.error(
+                    "The replica of {} is gone. Stop the node, delete its directory, and start it with --join", group);
+        }
+    }
+
+    private void openEmptyReplicas() throws IOException {
+        for (GroupName group : divisions.groups()) {
+            divisions.open(group, List.of());
+        }
+    }
+
+    private boolean isSelf(RaftPeer peer) {
+        return peer.getId().equals(divisions.self());
     }
 
     private StateMachine createStateMachine(RaftGroupId id) {

@@ -2,6 +2,7 @@ package dev.outrigger.example.raft.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -23,13 +24,19 @@ final class RaftIds {
                 .toList();
     }
 
-    /** Returns the id of a group. It is another one in each cluster, so Raft refuses messages from members of others. */
+    /** Returns the id of a group. It depends on the name of the cluster, so Raft refuses messages from clusters with other names. */
     static RaftGroupId groupId(String cluster, GroupName name) {
         return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(("outrigger-" + cluster + "/" + name).getBytes(UTF_8)));
     }
 
     static RaftPeerId peerId(String node) {
         return RaftPeerId.valueOf(node);
+    }
+
+    /** Resolves the {@code host:port} of a peer. The result is unresolved if the host is unknown. */
+    static InetSocketAddress socketAddress(String endpoint) {
+        int colon = endpoint.lastIndexOf(':');
+        return new InetSocketAddress(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
     }
 
     static RaftPeer peer(MemberAddress member) {

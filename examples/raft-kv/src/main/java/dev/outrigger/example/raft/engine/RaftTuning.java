@@ -1,8 +1,6 @@
 package dev.outrigger.example.raft.engine;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
@@ -35,9 +33,8 @@ final class RaftTuning {
 
     private RaftTuning() {}
 
-    static RaftProperties of(RaftEngineSettings settings, Path logs) {
+    static RaftProperties of(RaftEngineSettings settings) {
         RaftProperties properties = new RaftProperties();
-        RaftServerConfigKeys.setStorageDir(properties, List.of(logs.toFile()));
         GrpcConfigKeys.Server.setHost(properties, settings.self().host());
         GrpcConfigKeys.Server.setPort(properties, settings.self().raftPort());
         elections(properties, settings.electionTimeout());

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.example.kv.store.StoreException;
 import dev.outrigger.example.kv.store.StoreException.Reason;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -97,25 +96,13 @@ final class Router {
                 call(group, others, false, requestFactory(group, RaftClientRequest.readRequestType(), message)));
     }
 
-    /**
-     * Sends a query to each other member once, also before the engine is open. Members that do not answer are left out.
-     *
-     * @param type whether only the leader answers, or each member from its own replica, which may be outdated
-     */
-    List<byte[]> readEachPeer(GroupName group, RaftClientRequest.Type type, byte[] question) {
-        RequestFactory requests = requestFactory(group, type, Reply.request(QueryType.STATE, question));
-        List<byte[]> answers = new ArrayList<>();
-        for (RaftPeer peer : peers.all()) {
-            if (!peer.getId().equals(divisions.self())) {
-                Deadline deadline = Deadline.after(timeout);
-                Outcome outcome = sender.send(
-                        requests.create(client, peer.getId(), CallId.getAndIncrement(), remaining(deadline)), deadline);
-                if (outcome instanceof Outcome.Done done && Reply.isDone(done.answer())) {
-                    answers.add(Reply.answer(done.answer()));
-                }
-            }
-        }
-        return answers;
+    /** Returns whether another node counts this one as a member of a group. Nodes that do not answer are left out. */
+    boolean isMemberOnPeers(GroupName group) {
+        return peers.all().stream()
+                .map(RaftPeer::getId)
+                .filter(id -> !id.equals(divisions.self()))
+                .flatMap(id -> fetchMembers(group, id).orElse(List.of()).stream())
+                .anyMatch(member -> member.getId().equals(divisions.self()));
     }
 
     /** Returns the members of a group from one member; empty if it does not answer. */

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The main class of a process that runs one node. The arguments are {@code DIRECTORY SELF ID:PORT…}. Prints {@code started}, and exits at
+ * The main class of a process that runs one node. The arguments are {@code DIRECTORY SELF ID:PORT…}. Prints {@code listening}, and exits at
  * the end of its standard input.
  */
 final class KilledMember {
@@ -27,8 +27,9 @@ final class KilledMember {
                 .snapshotThreshold(300)
                 .segmentBytes(64 << 10)
                 .build())) {
+            engine.listen();
+            System.out.println("listening");
             engine.start();
-            System.out.println("started");
             while (System.in.read() >= 0) {
                 // until the test process ends
             }

@@ -137,7 +137,7 @@ class KilledMemberTest {
                 .start();
         processes.put(id, process);
         BufferedReader output = process.inputReader();
-        await().until(() -> "started".equals(output.readLine()));
+        await().until(() -> "listening".equals(output.readLine()));
     }
 
     /** Kills a node with SIGKILL. */

@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,10 +137,9 @@ class MembershipTest {
             cluster.stop("n3");
             Directories.delete(cluster.directoryOf("n3"));
 
-            assertThatThrownBy(() -> cluster.start("n3"))
-                    .hasMessageContaining("its data is gone. Start it with --join");
+            assertThatThrownBy(() -> cluster.start("n3")).hasMessageContaining("Start it with --node n3 --join");
             cluster.stop("n3");
-            assertThatThrownBy(() -> cluster.start("n3")).hasMessageContaining("(expected: --join)");
+            assertThatThrownBy(() -> cluster.start("n3")).hasMessageContaining("Start it with --node n3 --join");
             cluster.stop("n3");
             cluster.join(cluster.founder("n3"));
 
@@ -157,6 +158,55 @@ class MembershipTest {
 
             assertThatThrownBy(() -> cluster.join(TestCluster.address("n3")))
                     .hasMessageContaining("where the other members look for it");
+        }
+    }
+
+    @Test
+    void aMemberThatHasLeftDoesNotJoinAtAnotherAddress() {
+        try (TestCluster cluster = TestCluster.ofThree(directory)) {
+            MemberAddress before = TestCluster.address("n4");
+            cluster.join(before);
+            awaitMember(cluster, "n4", MemberState.UP, 3);
+            cluster.node("n4").membership().leave();
+            cluster.stop("n4");
+
+            assertThatThrownBy(() -> cluster.join(TestCluster.address("n4")))
+                    .hasMessageContaining("(expected: " + before.raftEndpoint() + ", where the other members look");
+        }
+    }
+
+    @Test
+    void aFounderThatNeverRegisteredIsRemovedBeforeItsNameJoins() throws IOException {
+        try (TestCluster cluster = TestCluster.stopped(directory, builder -> builder)) {
+            cluster.listen("n3");
+            cluster.startAll("n1", "n2");
+            cluster.stop("n3");
+            Directories.delete(cluster.directoryOf("n3"));
+            cluster.awaitLeaders();
+            Set<Integer> sizes = ConcurrentHashMap.newKeySet();
+            RaftEngine leader = cluster.leaderOf(GroupName.METADATA);
+            leader.onChange(() -> sizes.add(
+                    TestCluster.view(leader, GroupName.METADATA).replicas().size()));
+
+            cluster.join(cluster.founder("n3"));
+
+            awaitMember(cluster, "n3", MemberState.UP, 3);
+            assertThat(sizes).contains(2);
+        }
+    }
+
+    @Test
+    void theLastMemberStartsWithoutThoseThatHaveLeft() {
+        try (TestCluster cluster = TestCluster.ofThree(directory)) {
+            cluster.node("n1").keys().set(bytes("k"), bytes("v"), SetCondition.ALWAYS);
+            for (String leaver : List.of("n2", "n3")) {
+                awaitMember(cluster, leaver, MemberState.UP, 3);
+                cluster.node(leaver).membership().leave();
+                cluster.stop(leaver);
+            }
+            cluster.stop("n1");
+
+            assertThat(cluster.start("n1").keys().get(bytes("k"))).hasValue(bytes("v"));
         }
     }
 

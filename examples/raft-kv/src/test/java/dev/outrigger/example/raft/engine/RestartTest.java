@@ -41,7 +41,7 @@ class RestartTest {
                     .compareAndSet("plan", Register.ABSENT, bytes("p"))
                     .orElseThrow();
             cluster.stop("n1", "n2", "n3");
-            List.of("n1", "n2", "n3").forEach(cluster::start);
+            cluster.startAll("n1", "n2", "n3");
             cluster.awaitLeaders();
 
             ClusterKeys keys = cluster.node("n3").keys();

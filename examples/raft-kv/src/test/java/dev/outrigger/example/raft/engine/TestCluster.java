@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -41,24 +43,45 @@ final class TestCluster implements AutoCloseable {
     }
 
     static TestCluster ofThree(Path directory, UnaryOperator<RaftEngineSettings.Builder> tuning) {
-        TestCluster cluster = new TestCluster(directory, tuning, List.of(address("n1"), address("n2"), address("n3")));
-        cluster.founders.forEach(member -> cluster.start(member.id()));
+        TestCluster cluster = stopped(directory, tuning);
+        cluster.startAll("n1", "n2", "n3");
         cluster.awaitLeaders();
         return cluster;
     }
 
+    /** Creates three nodes without starting them. */
+    static TestCluster stopped(Path directory, UnaryOperator<RaftEngineSettings.Builder> tuning) {
+        return new TestCluster(directory, tuning, List.of(address("n1"), address("n2"), address("n3")));
+    }
+
     /** Starts or restarts a node. */
     RaftEngine start(String id) {
-        MemberAddress self = founders.stream()
-                .filter(member -> member.id().equals(id))
-                .findFirst()
-                .orElseThrow();
-        return start(self, false);
+        return open(listen(id));
+    }
+
+    /** Starts nodes that wait for each other. */
+    void startAll(String... ids) {
+        Stream.of(ids).map(this::listen).toList().forEach(TestCluster::open);
+    }
+
+    /** Starts a node on another thread. Returns when it has ended its start or waits for other nodes. */
+    Future<RaftEngine> startInBackground(String id) {
+        RaftEngine engine = listen(id);
+        FutureTask<RaftEngine> start = new FutureTask<>(() -> open(engine));
+        Thread thread = new Thread(start);
+        thread.start();
+        await().pollInterval(Duration.ofMillis(10)).until(() -> start.isDone() || pauses(thread));
+        return start;
     }
 
     /** Starts a node that joins the cluster. */
     RaftEngine join(MemberAddress self) {
-        return start(self, true);
+        return open(listen(self, true));
+    }
+
+    /** Lets a node answer the others, without starting it. */
+    RaftEngine listen(String id) {
+        return listen(founder(id), false);
     }
 
     void stop(String... ids) {
@@ -163,17 +186,31 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    private RaftEngine start(MemberAddress self, boolean joining) {
+    private RaftEngine listen(MemberAddress self, boolean joining) {
         RaftEngineSettings.Builder builder = RaftEngineSettings.builder(self, founders, directoryOf(self.id()))
                 .shards(2)
                 .joining(joining);
         RaftEngine engine = new RaftEngine(tuning.apply(builder).build());
         engines.put(self.id(), engine);
         try {
+            engine.listen();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return engine;
+    }
+
+    private static RaftEngine open(RaftEngine engine) {
+        try {
             engine.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return engine;
+    }
+
+    private static boolean pauses(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(Deadline.class.getName()));
     }
 }
