@@ -172,6 +172,28 @@ class DirectoryBackupTest {
         assertThat(data.resolve("users/1.db")).hasContent("two");
     }
 
+    @Test
+    void tablesOfAnotherLockAreNotTakenAgain() throws Exception {
+        for (String table : List.of("a1", "a2", "orders2")) {
+            write(table + "/1.db", "one");
+        }
+        AtomicBoolean changed = new AtomicBoolean();
+        beforeTransfer = () -> {
+            if (!changed.getAndSet(true)) {
+                replace("a2/1.db", "two");
+                overwrite("orders/1.db", "two");
+            }
+        };
+        ReentrantLock other = new ReentrantLock();
+        start(settings().writeLock(table -> table.value().startsWith("a") ? other : lock));
+
+        backUp("b1");
+        restore("b1");
+
+        assertThat(data.resolve("a2/1.db")).hasContent("one");
+        assertThat(data.resolve("orders/1.db")).hasContent("two");
+    }
+
     private void overwrite(String file, String content) {
         try {
             Files.writeString(data.resolve(file), content);
@@ -195,10 +217,12 @@ class DirectoryBackupTest {
                 replace("users/1.db", "two");
             }
         };
-        start(settings());
+        write("buggy/no-suffix", "one");
+        start(settings().excluded(file -> !file.equals("latest") && file.split("\\.")[1].equals("tmp")));
 
         assertThat(tablesOf(backUp("b1")))
                 .containsExactly(
+                        "buggy failed: the host could not close, read or open the table; the log has more",
                         "odd failed: file: 'latest' is a link, a socket or a device (expected: a regular file, or one that"
                                 + " excluded names)",
                         "orders completed",

@@ -189,6 +189,13 @@ final class DataDirectory implements TableLayout {
     }
 
     @Override
+    public boolean shareMoment(TableName one, TableName other) {
+        return settings.writeLock
+                .filter(locks -> locks.apply(one).equals(locks.apply(other)))
+                .isPresent();
+    }
+
+    @Override
     public List<String> warnings() throws IOException {
         Map<String, Names> byReason = new LinkedHashMap<>();
         for (Path entry : FileTree.list(root)) {

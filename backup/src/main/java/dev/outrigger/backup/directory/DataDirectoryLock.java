@@ -6,39 +6,70 @@ import dev.outrigger.log.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
-/** Keeps other processes of this machine away from a directory with tables, unless its file system has no locks. */
-record DataDirectoryLock(Optional<LockFile> file) implements Closeable {
+/**
+ * Keeps other processes of this machine away from a directory with tables, unless its file system has no locks. This process may take it
+ * twice, since hosts open a store again, and has it until both are closed.
+ */
+final class DataDirectoryLock implements Closeable {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
+    /** The locks that are not closed. Static, since a file lock belongs to the process. Guarded by itself. */
+    private static final List<DataDirectoryLock> HELD = new ArrayList<>();
+
+    private final Path root;
+    private final LockFile file;
+
+    private DataDirectoryLock(Path root, LockFile file) {
+        this.root = root;
+        this.file = file;
+    }
+
     /**
-     * Takes the lock. This process may have it twice, since hosts open a store again.
+     * Takes the lock. Returns none if it cannot be taken here.
      *
+     * @param root a real path
+     * @param shown the path in messages
      * @throws IOException if another process has it
      */
-    static DataDirectoryLock take(Path root) throws IOException {
-        Path file = root.resolve(DataDirectory.OWN).resolve("lock");
-        Optional<LockFile> lock = Optional.empty();
-        boolean isUsed = false;
-        try {
-            DurableFile.createDirectories(root.resolve(DataDirectory.OWN));
-            lock = LockFile.tryLock(file);
-            isUsed = lock.isEmpty() && !LockFile.isLockedHere(file);
-        } catch (IOException e) { // Some network file systems have no locks, and a full disk has no space for the file.
-            LOG.warn("It is unknown whether another process uses {}", root, e);
+    static Optional<DataDirectoryLock> take(Path root, Path shown) throws IOException {
+        Path path = root.resolve(DataDirectory.OWN).resolve("lock");
+        synchronized (HELD) {
+            try {
+                DurableFile.createDirectories(root.resolve(DataDirectory.OWN));
+                Optional<DataDirectoryLock> lock =
+                        LockFile.tryLock(path).or(() -> heldAt(root)).map(file -> new DataDirectoryLock(root, file));
+                lock.ifPresent(HELD::add);
+                if (lock.isPresent() || LockFile.isLockedHere(path)) { // Another class loader may have it.
+                    return lock;
+                }
+            } catch (
+                    IOException
+                            e) { // Some network file systems have no locks, and a full disk has no space for the file.
+                LOG.warn("It is unknown whether another process uses {}", shown, e);
+                return Optional.empty();
+            }
         }
-        if (isUsed) {
-            throw new IOException("root: another process uses " + root + " (expected: one that has ended)");
-        }
-        return new DataDirectoryLock(lock);
+        throw new IOException("root: another process uses " + shown + " (expected: one that has ended)");
+    }
+
+    private static Optional<LockFile> heldAt(Path root) {
+        return HELD.stream()
+                .filter(lock -> lock.root.equals(root))
+                .map(lock -> lock.file)
+                .reduce((older, newer) -> newer);
     }
 
     @Override
     public void close() throws IOException {
-        if (file.isPresent()) {
-            file.get().close();
+        synchronized (HELD) {
+            if (HELD.remove(this) && HELD.stream().noneMatch(other -> other.file.equals(file))) {
+                file.close();
+            }
         }
     }
 }

@@ -78,8 +78,12 @@ record DirectorySnapshot(
 
     @Override
     public void close() throws IOException {
-        FileTree.delete(links);
-        table.guard.release();
+        try {
+            table.guard.release(); // First, since NFS cannot delete a directory with a file that is open.
+        } finally {
+            FileTree.delete(links);
+            table.openSnapshots.decrementAndGet();
+        }
     }
 
     private record OnlyShard(List<ShardFile> files, Optional<String> fingerprint) implements ShardSnapshot {

@@ -63,6 +63,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private final DirectoryTablesBuilder settings;
     private final DataDirectory data;
     private final Map<TableName, LiveTable> liveTables = new ConcurrentHashMap<>();
+    private final LockGuard guard;
     private final StagingDirectory staging;
     private final Path temporary;
 
@@ -79,6 +80,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         super(data);
         this.settings = settings;
         this.data = data;
+        this.guard = new LockGuard(settings.process);
         this.staging = new StagingDirectory(data.root.resolve(DataDirectory.OWN).resolve("restores"));
         this.temporary = data.root.resolve(DataDirectory.OWN).resolve("temporary");
     }
@@ -120,7 +122,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     /** Completes or reverts what the last process has begun. */
     void recover() throws IOException {
-        lock = Optional.of(DataDirectoryLock.take(data.root));
+        lock = DataDirectoryLock.take(data.realRoot, data.root);
         try {
             for (Staging staged : staging.list()) {
                 exchange(staged.restore(), staged.table()).recover();
@@ -137,9 +139,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         if (lock.isPresent()) {
             lock.get().close();
         }
-        for (LiveTable table : liveTables.values()) {
-            table.guard.release();
-        }
+        guard.release();
     }
 
     private TableExchange exchange(RestoreId restore, TableName table) throws IOException {
@@ -149,12 +149,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private LiveTable live(TableName table) throws IOException {
         Path directory = data.directory(table);
         return liveTables.computeIfAbsent(
-                table,
-                name -> new LiveTable(
-                        name,
-                        directory,
-                        new LockGuard(settings.process, data.realRoot.resolve(name.value())),
-                        settings));
+                table, name -> new LiveTable(name, directory, data.realRoot.resolve(name.value()), guard, settings));
     }
 
     @Override
@@ -180,13 +175,6 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
                 groups.computeIfAbsent(settings.writeLock.get().apply(table), lock -> new ArrayList<>())
                         .add(live(table));
             }
-        }
-        List<LiveTable> all = groups.values().stream()
-                .filter(group -> group.size() > 1)
-                .flatMap(List::stream)
-                .toList();
-        if (all.stream().anyMatch(table -> table.isStale.get())) {
-            all.forEach(table -> table.isStale.set(true)); // The backup takes them all again, and only once.
         }
         Map<TableName, TableSnapshot> snapshots = new HashMap<>();
         try {
@@ -340,7 +328,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             Files.move(place, removed, StandardCopyOption.ATOMIC_MOVE);
         }
         FileTree.delete(removed);
-        live(table).guard.release();
+        guard.release();
     }
 
     @Override

@@ -9,7 +9,7 @@ import dev.outrigger.backup.spi.TableSnapshot;
 import java.util.List;
 
 /** Stands for a table that has failed beside others, whose snapshots stay of one moment. Fails when its files are listed. */
-record FailedSnapshot(Exception failure) implements TableSnapshot {
+record FailedSnapshot(Throwable failure) implements TableSnapshot {
 
     @Override
     public TableDescription description() {

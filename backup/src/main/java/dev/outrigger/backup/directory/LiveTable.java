@@ -2,17 +2,24 @@ package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 
 /** A table that the host may have open: stops its writes, and knows what one snapshot tells the next. Safe for use by many threads. */
 final class LiveTable {
 
     private static final Log LOG = Log.of("outrigger.backup");
+
+    /** To look for mappings takes at most this part of the time, however many small files a table has. */
+    private static final int SHARE_OF_TIME = 20;
 
     final TableName name;
     final Path directory;
@@ -21,14 +28,45 @@ final class LiveTable {
     /** Whether a linked file of the last snapshot was changed, so that the next one copies all files. */
     final AtomicBoolean isStale = new AtomicBoolean();
 
+    /** Their links are second names of the files too. */
+    final AtomicInteger openSnapshots = new AtomicInteger();
+
+    /** Whether a file has a second name, under which the host may have it open. */
+    volatile boolean hasAliases;
+
+    private final Path realDirectory;
     private final DirectoryTablesBuilder settings;
     private final AtomicBoolean isClosingExplained = new AtomicBoolean();
 
-    LiveTable(TableName name, Path directory, LockGuard guard, DirectoryTablesBuilder settings) {
+    // Guarded by this.
+    private Optional<OpenFiles> mappings = Optional.empty();
+    private long mappingsUntilNanos;
+
+    LiveTable(TableName name, Path directory, Path realDirectory, LockGuard guard, DirectoryTablesBuilder settings) {
         this.name = name;
         this.directory = directory;
+        this.realDirectory = realDirectory;
         this.guard = guard;
         this.settings = settings;
+    }
+
+    /** Returns the directory in which open files of some tables are looked for. Each one there costs time, and one on a hung mount blocks. */
+    static Path scopeOf(List<LiveTable> tables) {
+        Path first = tables.get(0).realDirectory;
+        if (tables.stream().anyMatch(table -> table.hasAliases)) {
+            return Objects.requireNonNullElse(first.getRoot(), first);
+        }
+        return tables.stream().allMatch(table -> table.realDirectory.equals(first)) ? first : first.resolveSibling("");
+    }
+
+    /** Tells whether the host has mapped a file for writing. */
+    synchronized boolean isMapped(LiveFile file) throws IOException {
+        long begin = System.nanoTime();
+        if (mappings.isEmpty() || begin - mappingsUntilNanos > 0) {
+            mappings = Optional.of(OpenFiles.readMappings(settings.process, realDirectory));
+            mappingsUntilNanos = begin + (System.nanoTime() - begin) * SHARE_OF_TIME;
+        }
+        return mappings.get().of(file.identity()).maps();
     }
 
     /** Runs an action while this thread holds the host's lock, if there is one. */

@@ -6,95 +6,65 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Closes the files of one live table that the library has read. To close a file drops all POSIX locks of the process on it, also through a
- * link. So a file that the host has opened since the snapshot stays open until the host has closed it. Safe for use by many threads.
+ * Closes the live files that the library has read. To close a file drops all POSIX locks of the process on it, also through a link. So files
+ * are closed in batches, each right after a look at what the host has open, and one that the host uses stays open. Safe for use by many threads.
  */
 final class LockGuard {
 
-    /** To look at the open files takes at most this part of the time, however many small files a table has. */
-    private static final int SHARE_OF_TIME = 20;
+    private static final int MIN_BATCH = 256;
+
+    /** A look takes time for each descriptor of the process. With batches of this part of them, the time for each file stays the same. */
+    private static final int DESCRIPTORS_PER_FILE = 10;
 
     private final Path process;
 
-    /** Where open files are looked for. Each one there costs time, and one on a hung mount would block. */
-    private volatile Path scope;
-
     // Guarded by this.
     private final List<Kept> kept = new ArrayList<>();
-    private Optional<OpenFiles> recent = Optional.empty();
-    private long recentUntilNanos;
+    private int batch = MIN_BATCH;
+    private int stillUsed;
 
-    private record Kept(InputStream stream, @Nullable Object file) {}
+    private record Kept(InputStream stream, LiveTable table, LiveFile file) {}
 
-    /** @param table the real path of the table */
-    LockGuard(Path process, Path table) {
+    LockGuard(Path process) {
         this.process = process;
-        this.scope = table;
     }
 
-    /** Returns how the process uses the files of the table now. */
-    OpenFiles openFiles() throws IOException {
-        return OpenFiles.read(process, scope);
-    }
-
-    /** Looks at all open files from now on: a file of the table has a second name, under which the host may have it open. */
-    void widenScope() {
-        scope = Objects.requireNonNullElse(scope.getRoot(), scope);
-    }
-
-    Path scope() {
-        return scope;
-    }
-
-    /**
-     * Closes a stream, unless the host has a lock on its file or may take one. Returns how the host uses the file.
-     *
-     * @param file the identity of the file
-     * @param isAppendOnly whether the host has declared it so
-     */
-    synchronized Use close(InputStream stream, @Nullable Object file, boolean isAppendOnly) throws IOException {
-        kept.add(new Kept(stream, file)); // Also if its use stays unknown.
-        Use use = recent().of(file);
-        if (!use.locks() && (isAppendOnly || !use.writes())) {
-            kept.remove(kept.size() - 1);
-            stream.close();
+    /** Closes a stream with the next batch, or at the next {@link #release}. */
+    synchronized void closeLater(InputStream stream, LiveTable table, LiveFile file) throws IOException {
+        kept.add(new Kept(stream, table, file));
+        if (kept.size() >= stillUsed + batch) {
+            release();
         }
-        return use;
     }
 
-    private OpenFiles recent() throws IOException {
-        long begin = System.nanoTime();
-        if (recent.isEmpty() || begin - recentUntilNanos > 0) {
-            recent = Optional.of(openFiles());
-            recentUntilNanos = begin + (System.nanoTime() - begin) * SHARE_OF_TIME;
-        }
-        return recent.get();
-    }
-
-    /** Closes the streams whose files the host no longer uses. The next {@link #close} looks at the open files again. */
+    /** Closes the streams on whose files the host has no lock, and is not about to take one. */
     synchronized void release() throws IOException {
-        recent = Optional.empty();
-        if (!kept.isEmpty()) {
-            release(openFiles(), use -> use.locks() || use.writes());
+        if (kept.isEmpty()) {
+            return;
         }
-    }
-
-    /** Closes the streams whose files have no lock. The host takes none while the table is closed. */
-    synchronized void releaseWhileClosed(OpenFiles open) throws IOException {
-        release(open, Use::locks);
-    }
-
-    private void release(OpenFiles open, Predicate<Use> stays) throws IOException {
+        OpenFiles open = OpenFiles.readDescriptors(
+                process, LiveTable.scopeOf(kept.stream().map(Kept::table).toList()));
+        batch = Math.max(MIN_BATCH, open.descriptorCount() / DESCRIPTORS_PER_FILE);
         for (int i = kept.size() - 1; i >= 0; i--) {
-            if (!stays.test(open.of(kept.get(i).file()))) {
+            LiveFile file = kept.get(i).file();
+            Use use = open.of(file.identity());
+            if (!use.locks() && (file.grows() || !use.writes())) {
                 kept.remove(i).stream().close();
             }
         }
+        stillUsed = kept.size();
+    }
+
+    /** Closes the streams of a table whose files have no lock. The host takes none while the table is closed. */
+    synchronized void releaseWhileClosed(LiveTable table, OpenFiles beforeClosing) throws IOException {
+        for (int i = kept.size() - 1; i >= 0; i--) {
+            if (kept.get(i).table().equals(table)
+                    && !beforeClosing.isStillLocked(kept.get(i).file().identity())) {
+                kept.remove(i).stream().close();
+            }
+        }
+        stillUsed = Math.min(stillUsed, kept.size());
     }
 }

@@ -12,23 +12,29 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How this process uses the files below a directory at one moment, as proc(5) of Linux tells it. To find that out opens none of them.
- *
- * @param isKnown false if the system does not tell it
- * @param uses by the identity of the file; without those that are only read
- */
-record OpenFiles(boolean isKnown, Map<Object, Use> uses) {
+/** How this process uses the files below a directory at one moment, as proc(5) of Linux tells it. To find that out opens none of them. */
+final class OpenFiles {
 
     private static final int ACCESS_MODE = 03;
     private static final int O_APPEND = 02000;
 
     /** The fields before the path in a line of {@code maps}: addresses, permissions, offset, device and inode. */
     private static final int FIELDS_BEFORE_PATH = 5;
+
+    private final Path process;
+    private final boolean isKnown;
+
+    // By the identity of the file; without those that are only read.
+    private final Map<Object, Use> uses = new HashMap<>();
+    private final Map<Object, List<Path>> descriptors = new HashMap<>();
+
+    private int descriptorCount;
 
     /**
      * The use of one file, by all its descriptors and mappings.
@@ -47,6 +53,11 @@ record OpenFiles(boolean isKnown, Map<Object, Use> uses) {
         }
     }
 
+    private OpenFiles(Path process) {
+        this.process = process;
+        this.isKnown = Files.isReadable(process.resolve("fdinfo")) && Files.isReadable(process.resolve("maps"));
+    }
+
     /**
      * Reads the state of this process. Takes time for each of its descriptors and mappings.
      *
@@ -55,26 +66,72 @@ record OpenFiles(boolean isKnown, Map<Object, Use> uses) {
      * @throws IOException if the system tells it, but not now: then nothing may be assumed
      */
     static OpenFiles read(Path process, Path directory) throws IOException {
-        if (!Files.isReadable(process.resolve("fdinfo")) || !Files.isReadable(process.resolve("maps"))) {
-            return new OpenFiles(false, Map.of());
+        OpenFiles open = readMappings(process, directory);
+        if (open.isKnown) {
+            open.readDescriptors(directory);
         }
-        OpenFiles open = new OpenFiles(true, new HashMap<>());
-        open.readDescriptors(process, directory);
-        open.readMappings(process, directory);
         return open;
+    }
+
+    /** Reads only which files are open. */
+    static OpenFiles readDescriptors(Path process, Path directory) throws IOException {
+        OpenFiles open = new OpenFiles(process);
+        if (open.isKnown) {
+            open.readDescriptors(directory);
+        }
+        return open;
+    }
+
+    /** Reads only which files are mapped. */
+    static OpenFiles readMappings(Path process, Path directory) throws IOException {
+        OpenFiles open = new OpenFiles(process);
+        if (open.isKnown) {
+            open.readMappings(directory);
+        }
+        return open;
+    }
+
+    /** Returns false if the system does not tell what is open. */
+    boolean isKnown() {
+        return isKnown;
+    }
+
+    /** Returns how many descriptors of any kind the process has. */
+    int descriptorCount() {
+        return descriptorCount;
     }
 
     Use of(@Nullable Object file) {
         return file == null ? Use.NONE : uses.getOrDefault(file, Use.NONE);
     }
 
-    private void readDescriptors(Path process, Path directory) throws IOException {
-        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(process.resolve("fd"))) {
-            for (Path descriptor : descriptors) {
+    /** Tells whether a file is locked now by a descriptor that it had. To read all descriptors for each of many tables would take too long. */
+    boolean isStillLocked(@Nullable Object file) throws IOException {
+        for (Path descriptor : file == null ? List.<Path>of() : descriptors.getOrDefault(file, List.of())) {
+            try {
+                if (useOf(descriptor).locks() && identityOf(descriptor).equals(file)) {
+                    return true;
+                }
+            } catch (IOException e) {
+                throwUnlessClosed(descriptor, e);
+            }
+        }
+        return false;
+    }
+
+    private void readDescriptors(Path directory) throws IOException {
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(process.resolve("fd"))) {
+            for (Path descriptor : all) {
+                descriptorCount++;
                 try {
                     // The path comes first: to ask a file on a hung mount for its identity would block.
-                    if (Files.readSymbolicLink(descriptor).startsWith(directory)) {
-                        add(descriptor, useOf(process.resolve("fdinfo").resolve(descriptor.getFileName())));
+                    Use use = Files.readSymbolicLink(descriptor).startsWith(directory) ? useOf(descriptor) : Use.NONE;
+                    if (!use.equals(Use.NONE)) {
+                        Object file = identityOf(descriptor);
+                        uses.merge(file, use, Use::and);
+                        descriptors
+                                .computeIfAbsent(file, first -> new ArrayList<>())
+                                .add(descriptor);
                     }
                 } catch (IOException e) {
                     throwUnlessClosed(descriptor, e);
@@ -93,7 +150,8 @@ record OpenFiles(boolean isKnown, Map<Object, Use> uses) {
         }
     }
 
-    private static Use useOf(Path details) throws IOException {
+    private Use useOf(Path descriptor) throws IOException {
+        Path details = process.resolve("fdinfo").resolve(descriptor.getFileName());
         int flags = 0;
         boolean locks = false;
         for (String line : Files.readAllLines(details, ISO_8859_1)) {
@@ -108,7 +166,7 @@ record OpenFiles(boolean isKnown, Map<Object, Use> uses) {
         return new Use(writable && appending, writable && !appending, false, locks);
     }
 
-    private void readMappings(Path process, Path directory) throws IOException {
+    private void readMappings(Path directory) throws IOException {
         Charset names = Charset.forName(
                 System.getProperty("sun.jnu.encoding", Charset.defaultCharset().name()));
         try (BufferedReader lines =
@@ -126,16 +184,14 @@ record OpenFiles(boolean isKnown, Map<Object, Use> uses) {
         try {
             Path file = directory.getFileSystem().getPath(fields[fields.length - 1]);
             if (file.startsWith(directory)) {
-                add(file, new Use(false, false, true, false));
+                uses.merge(identityOf(file), new Use(false, false, true, false), Use::and);
             }
         } catch (NoSuchFileException | InvalidPathException e) {
             // It is deleted, or has a name that fails its table.
         }
     }
 
-    private void add(Path file, Use use) throws IOException {
-        if (!use.equals(Use.NONE)) {
-            uses.merge(Files.readAttributes(file, BasicFileAttributes.class).fileKey(), use, Use::and);
-        }
+    private static Object identityOf(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
     }
 }

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -42,24 +41,20 @@ final class SnapshotFiles extends TableVisitor {
     private final LiveTable table;
     private final Links links;
     private final SnapshotMoment moment;
-    private final Optional<OpenFiles> afterClosing;
+    private final boolean isClosed;
     private final List<ShardFile> files = new ArrayList<>();
     private final List<LiveFile> toCopy = new ArrayList<>();
     private final List<Path> copies = new ArrayList<>();
 
-    /** @param afterClosing what the host still has open; empty if the table is open */
+    /** @param isClosed whether the host has closed the table */
     SnapshotFiles(
-            DirectoryTablesBuilder settings,
-            LiveTable table,
-            Links links,
-            SnapshotMoment moment,
-            Optional<OpenFiles> afterClosing) {
+            DirectoryTablesBuilder settings, LiveTable table, Links links, SnapshotMoment moment, boolean isClosed) {
         super(table.directory, settings.excluded);
         this.settings = settings;
         this.table = table;
         this.links = links;
         this.moment = moment;
-        this.afterClosing = afterClosing;
+        this.isClosed = isClosed;
     }
 
     /** @throws TableInUseException if the table is open, and must be closed */
@@ -93,9 +88,9 @@ final class SnapshotFiles extends TableVisitor {
         Use use = moment.open().of(attributes.fileKey());
         boolean isInPlace = settings.changedInPlace.test(name);
         boolean isDeclared = !isInPlace && settings.appendOnly.test(name);
-        if (afterClosing.isEmpty()) {
+        if (!isClosed) {
             requireReadableWhileOpen(name, use, isInPlace, isDeclared);
-        } else if (afterClosing.get().of(attributes.fileKey()).locks()) {
+        } else if (moment.open().isStillLocked(attributes.fileKey())) {
             throw new TableInUseException(
                     name,
                     "is still locked after its table was closed, and to read it would drop the lock"
@@ -161,7 +156,7 @@ final class SnapshotFiles extends TableVisitor {
     private TableInUseException changed(String name) {
         return new TableInUseException(
                 name,
-                afterClosing.isPresent()
+                isClosed
                         ? "was changed while its table was closed (expected: nobody uses it then, also no other process,"
                                 + " or excluded names it)"
                         : "was changed without the write lock. Background work that holds the lock avoids this,"
@@ -233,7 +228,7 @@ final class SnapshotFiles extends TableVisitor {
 
     /** Another process may append to a file of a closed table, such as a log. In an open table, any change may belong to others. */
     private boolean hasOnlyGrown(LiveFile file, Path copy) throws IOException {
-        return afterClosing.isPresent()
+        return isClosed
                 && Files.size(table.directory.resolve(file.name())) > file.bytes()
                 && read(file, in -> moment.copier().matches(in, file.bytes(), copy));
     }
@@ -250,10 +245,10 @@ final class SnapshotFiles extends TableVisitor {
             try {
                 return reading.from(in);
             } finally {
-                if (afterClosing.isPresent()) {
+                if (isClosed) {
                     in.close();
                 } else {
-                    table.guard.close(in, file.identity(), file.grows()); // Readers of the host do not hold its lock.
+                    table.guard.closeLater(in, table, file); // Readers of the host do not hold its lock.
                 }
             }
         } catch (IOException e) {

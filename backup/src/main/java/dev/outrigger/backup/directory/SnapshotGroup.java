@@ -8,6 +8,7 @@ import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.log.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,13 +19,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Takes the snapshots of tables that have the same write lock, or of one table. The lock is held throughout, so they are of one moment also if
  * some tables are closed in turn. Used by one thread, once.
  */
 final class SnapshotGroup implements Closeable {
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     private static final String NO_LOCK =
             "no writeLock is set. With one the table stays open, unless the host has its files locked or open for writing";
@@ -46,23 +48,33 @@ final class SnapshotGroup implements Closeable {
     /** Links the files while the host writes. {@link #take} then finds most links, and takes a sixth of the time. */
     void begin(Path temporary) throws IOException {
         for (LiveTable table : tables) {
+            table.isStale.set(false); // Also if this snapshot fails, perhaps because the copies do not fit.
             Links links = new Links(Files.createTempDirectory(temporary, ""));
             begun.put(table, links);
-            if (!copiesAll) {
-                linkEarly(table, links);
+            try {
+                if (!copiesAll) {
+                    linkEarly(table, links);
+                }
+            } catch (IOException | RuntimeException e) {
+                LOG.debug(
+                        "The files of table {} are linked under the lock, where this fails only that table",
+                        table.name,
+                        e);
             }
         }
     }
 
     private void linkEarly(LiveTable table, Links links) throws IOException {
+        boolean hasOwnLinks = table.openSnapshots.get() > 0;
+        table.hasAliases = hasOwnLinks && table.hasAliases;
         new TableVisitor(table.directory, settings.excluded) {
             @Override
             void visit(String name, Path file, BasicFileAttributes attributes) throws IOException {
                 if (attributes.fileKey() == null || !attributes.isRegularFile() || attributes.size() == 0) {
                     return;
                 }
-                if (hasSecondName(file)) {
-                    table.guard.widenScope();
+                if (!hasOwnLinks && !table.hasAliases && hasSecondName(file)) {
+                    table.hasAliases = true;
                 }
                 if (!settings.changedInPlace.test(name)) {
                     links.linkEarly(file);
@@ -89,22 +101,16 @@ final class SnapshotGroup implements Closeable {
      */
     Map<TableName, TableSnapshot> take() throws Exception {
         Map<TableName, TableSnapshot> snapshots = tables.get(0).locked(() -> {
-            OpenFiles open = OpenFiles.read(settings.process, commonScope());
+            OpenFiles open = OpenFiles.read(settings.process, LiveTable.scopeOf(tables));
             return take(SnapshotMoment.begin(open, begun.values().iterator().next().directory, copiesAll));
         });
-        begun.keySet().removeIf(table -> snapshots.get(table.name) instanceof DirectorySnapshot);
-        tables.forEach(table -> table.isStale.set(false));
-        return snapshots;
-    }
-
-    private Path commonScope() {
-        Path common = tables.get(0).guard.scope();
         for (LiveTable table : tables) {
-            while (!table.guard.scope().startsWith(common)) {
-                common = common.resolveSibling("");
+            if (snapshots.get(table.name) instanceof DirectorySnapshot) {
+                begun.remove(table);
+                table.openSnapshots.incrementAndGet();
             }
         }
-        return common;
+        return snapshots;
     }
 
     private Map<TableName, TableSnapshot> take(SnapshotMoment moment) throws Exception {
@@ -115,8 +121,9 @@ final class SnapshotGroup implements Closeable {
                 if (Files.exists(table.directory, NOFOLLOW_LINKS)) { // The opener might create it again.
                     snapshots.put(table.name, take(table, entry.getValue(), moment));
                 }
-            } catch (Exception e) {
+            } catch (Exception | Error e) {
                 if (tables.size() == 1
+                        || e instanceof OutOfMemoryError
                         || e instanceof InterruptedException
                         || Thread.currentThread().isInterrupted()) {
                     throw e;
@@ -124,6 +131,7 @@ final class SnapshotGroup implements Closeable {
                 snapshots.put(table.name, new FailedSnapshot(e));
             }
         }
+        tables.get(0).guard.release(); // While the host still waits for its lock.
         return snapshots;
     }
 
@@ -135,23 +143,21 @@ final class SnapshotGroup implements Closeable {
         String reason = NO_LOCK;
         if (settings.writeLock.isPresent()) {
             try {
-                return take(table, links, moment, Optional.empty());
+                return take(table, links, moment, false);
             } catch (TableInUseException e) {
                 reason = String.valueOf(e.getMessage());
             }
         }
         return table.closed(reason, () -> {
-            OpenFiles stillOpen = table.guard.openFiles();
-            table.guard.releaseWhileClosed(stillOpen);
-            return take(table, links, moment, Optional.of(stillOpen));
+            table.guard.releaseWhileClosed(table, moment.open());
+            return take(table, links, moment, true);
         });
     }
 
-    private DirectorySnapshot take(
-            LiveTable table, Links links, SnapshotMoment moment, Optional<OpenFiles> afterClosing) throws Exception {
-        SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, afterClosing);
+    private DirectorySnapshot take(LiveTable table, Links links, SnapshotMoment moment, boolean isClosed)
+            throws Exception {
+        SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, isClosed);
         List<ShardFile> files = visitor.take();
-        table.guard.release();
         Names omitted = new Names();
         TableDescription description = EmptyDirectories.describe(visitor.emptyDirectories, omitted);
         List<String> warnings = new ArrayList<>();
@@ -170,6 +176,9 @@ final class SnapshotGroup implements Closeable {
     public void close() throws IOException {
         for (Links links : begun.values()) {
             FileTree.delete(links.directory);
+        }
+        if (!begun.isEmpty()) {
+            tables.get(0).guard.release();
         }
     }
 }

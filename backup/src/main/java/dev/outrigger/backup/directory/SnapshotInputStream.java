@@ -88,10 +88,10 @@ final class SnapshotInputStream extends InputStream {
             return;
         }
         isClosed = true;
-        // Not every file system changes the time of a file that is written through a mapping.
-        boolean isMapped = table.guard.close(in, file.identity(), file.grows()).maps() && !file.grows();
+        table.guard.closeLater(in, table, file);
         boolean hasOtherEnds = expectedEnds.isPresent() && expectedEnds.getAsLong() != ends.getValue();
-        if (position == file.bytes() && (isMapped || hasOtherEnds || isChanged())) {
+        // Not every file system changes the time of a file that is written through a mapping.
+        if (position == file.bytes() && (hasOtherEnds || isChanged() || (!file.grows() && table.isMapped(file)))) {
             throw stale();
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.TestFiles;
+import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
@@ -100,6 +102,42 @@ class LockedTableTest {
             assertThat(isLockedForOthers(file)).isTrue();
         }
         assertThat(host.open).containsExactly(ORDERS);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLockStaysThatComesWhileManyFilesAreRead() throws Exception {
+        TestHost host = new TestHost(directory.resolve("data"));
+        for (int i = 0; i < 400; i++) {
+            host.write("orders/" + i, "pages");
+        }
+        Path last;
+        try (TableSnapshot snapshot = host.start(step -> {}).snapshot(ORDERS).orElseThrow()) {
+            List<ShardFile> files = snapshot.shards().get(0).files();
+            last = host.root.resolve("orders").resolve(files.get(399).path());
+            for (ShardFile file : files.subList(0, 399)) {
+                file.opener().open().close();
+            }
+            assertThat(descriptorsBelow(host.root.resolve(".outrigger/temporary")))
+                    .isLessThan(399);
+            host.openFile("orders/" + last.getFileName(), WRITE).lock();
+            files.get(399).opener().open().close();
+        }
+        assertThat(isLockedForOthers(last)).isTrue();
+        assertThat(descriptorsBelow(host.root.resolve(".outrigger/temporary"))).isOne();
+    }
+
+    @Test
+    void theDataDirectoryStaysLockedUntilItsLastUserClosesIt() throws Exception {
+        TestHost host = new TestHost(directory.resolve("data"));
+        Path file = host.root.resolve(".outrigger/lock");
+        DirectoryTables first = host.builder().open();
+        DirectoryTables second = host.builder().open();
+        first.close();
+        first.close();
+        assertThat(isLockedForOthers(file)).isTrue();
+        second.close();
+        assertThat(isLockedForOthers(file)).isFalse();
     }
 
     private static long descriptorsBelow(Path parent) throws IOException {

@@ -232,6 +232,30 @@ class SnapshotRulesTest {
         }
     }
 
+    @Test
+    void aSecondSnapshotThatFailsDoesNotMakeLaterOnesCopyAllFiles() throws Exception {
+        DirectoryTables tables = locking().open();
+        try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
+            host.write(FILE, "other");
+            assertThatThrownBy(() -> read(snapshot)).isInstanceOf(StaleSnapshotException.class);
+        }
+        Path link = Files.createSymbolicLink(host.root.resolve("orders/link"), directory);
+        assertThatThrownBy(() -> tables.snapshot(ORDERS)).hasMessageContaining("is a link");
+        Files.delete(link);
+        try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
+            assertThat(snapshot.exclusiveBytes()).hasValue(0);
+        }
+    }
+
+    @Test
+    void aLinkedFileThatIsMappedLaterIsNoticedAlsoIfItsTimeStays() throws Exception {
+        try (TableSnapshot snapshot = locking().open().snapshot(ORDERS).orElseThrow()) {
+            MappedByteBuffer mapping = host.openFile(FILE, READ, WRITE).map(FileChannel.MapMode.READ_WRITE, 0, 3);
+            assertThatThrownBy(() -> read(snapshot)).isInstanceOf(StaleSnapshotException.class);
+            assertThat(mapping.get(0)).isEqualTo((byte) 'o');
+        }
+    }
+
     /** As the log of a Raft follower is after an election. */
     @ParameterizedTest
     @ValueSource(ints = {3, 4_096, 4_097, 8_192, 100_000})

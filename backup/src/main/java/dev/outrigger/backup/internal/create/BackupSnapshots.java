@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.transfer.BackupContext;
@@ -72,6 +73,8 @@ public final class BackupSnapshots implements AutoCloseable {
         } catch (Exception | Error e) {
             Interrupts.throwIfInterrupted(e);
             LOG.warn("The host could not take the snapshots of all tables together; each table gets its own", e);
+            addWarning(
+                    "the tables are not of one moment: the host could not take their snapshots together; the log has more");
             return;
         }
         together.addAll(taken.keySet());
@@ -126,8 +129,13 @@ public final class BackupSnapshots implements AutoCloseable {
 
     /** Replaces a stale snapshot, and all that were taken with it. Returns their tables, which must be written again. */
     List<TableName> retake(TableName stale, BackupContext context) throws IOException {
-        List<TableName> tables =
-                together.contains(stale) ? together.stream().sorted().toList() : List.of(stale);
+        TableLayout layout = TableLayout.of(context.source());
+        List<TableName> tables = together.contains(stale)
+                ? together.stream()
+                        .filter(other -> other.equals(stale) || layout.shareMoment(stale, other))
+                        .sorted()
+                        .toList()
+                : List.of(stale);
         for (TableName table : tables) {
             Optional.ofNullable(open.remove(table)).ifPresent(closed -> close(closed.snapshot()));
             failed.remove(table);

@@ -36,6 +36,11 @@ public interface TableLayout {
         return Optional.empty();
     }
 
+    /** Tells whether two tables, whose snapshots were taken by one call, are of the same moment. */
+    default boolean shareMoment(TableName one, TableName other) {
+        return true;
+    }
+
     /** Names what a backup of all tables leaves out. */
     default List<String> warnings() throws IOException {
         return List.of();
