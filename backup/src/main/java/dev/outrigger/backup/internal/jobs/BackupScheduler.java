@@ -136,7 +136,7 @@ public final class BackupScheduler implements TaskHandler {
         recurringJobs().forEach(job -> ensureNextScheduled(job, clock.instant()));
     }
 
-    /** Schedules the next run of each job whose task an operator has canceled. That skips one run, and must not end all backups. */
+    /** Schedules the next run of each job whose task an operator has canceled, one interval from now. That must not end all backups. */
     public void resumeCanceled() {
         try {
             recurringJobs()
