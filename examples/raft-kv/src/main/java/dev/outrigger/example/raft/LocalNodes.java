@@ -1,7 +1,12 @@
 package dev.outrigger.example.raft;
 
+import dev.outrigger.example.kv.store.StoreException;
+import dev.outrigger.example.kv.store.StoreException.Reason;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 
 /** The nodes that run in this process. Started once and closed once, by any thread. */
 final class LocalNodes implements AutoCloseable {
@@ -16,31 +21,55 @@ final class LocalNodes implements AutoCloseable {
     }
 
     /**
-     * Starts the nodes one after another. All listen first, since each waits for an answer of the others. None waits for a leader.
+     * Starts the nodes at the same time, since each may wait for the start of another. All listen first. None waits for a leader.
      *
-     * @throws IOException as {@link RaftNode#listen} and {@link RaftNode#start} do; the caller still has to close the nodes
+     * @throws IOException as {@link RaftNode#listen} and {@link RaftNode#start} do, for the first node that fails. The caller still has to
+     *     close the nodes, which ends the start of the others
      */
     void start() throws IOException {
         for (RaftNode node : nodes) {
             node.listen();
         }
+        CompletionService<RaftNode> starts = new ExecutorCompletionService<>(
+                start -> daemon(start, "raft-starter").start());
         for (RaftNode node : nodes) {
-            node.start();
+            starts.submit(() -> {
+                node.start();
+                return node;
+            });
+        }
+        for (int ended = 0; ended < nodes.size(); ended++) {
+            awaitNext(starts);
+        }
+    }
+
+    private static void awaitNext(CompletionService<RaftNode> starts) throws IOException {
+        try {
+            starts.take().get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoreException(Reason.CLOSED, "the start was interrupted");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
+            }
+            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
         }
     }
 
     /** Closes all nodes at the same time, so that their drain delays do not add up, and waits for them. */
     @Override
     public void close() {
-        List<Thread> closers = nodes.stream().map(LocalNodes::closingThread).toList();
+        List<Thread> closers =
+                nodes.stream().map(node -> daemon(node::close, "raft-closer")).toList();
         closers.forEach(Thread::start);
         closers.forEach(LocalNodes::join);
     }
 
-    private static Thread closingThread(RaftNode node) {
-        Thread closer = new Thread(node::close, "raft-closer");
-        closer.setDaemon(true);
-        return closer;
+    private static Thread daemon(Runnable work, String name) {
+        Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        return thread;
     }
 
     private static void join(Thread closer) {

@@ -43,7 +43,7 @@ final class RaftNode implements AutoCloseable {
     private final Options options;
     private final Closer closer = new Closer();
     private final Closer sidecarCloser = new Closer();
-    private Optional<Parts> listening = Optional.empty(); // used by the thread that starts only
+    private Optional<Parts> listening = Optional.empty(); // set before the thread of start() begins
 
     /**
      * Creates a node. {@link #listen} and {@link #start} start it.
