@@ -202,10 +202,9 @@ public final class Backups implements Extension, AutoCloseable {
         int hostWorkers = settings.hostTasks.values().stream()
                 .mapToInt(task -> task.options().concurrency())
                 .sum();
-        TaskQueueBuilder tasks = TaskQueue.builder(jobStores.tasks())
+        TaskQueueBuilder tasks = latest.keepIn(TaskQueue.builder(jobStores.tasks()))
                 .workers(WORKERS + hostWorkers + (cluster.isPresent() ? ClusterBackups.WORKERS : 0))
                 .clocks(settings.clock, settings.nanoTime)
-                .keep(latest::jobsToKeep)
                 .type(
                         BackupTask.TYPE,
                         defaults.withCleanupOnCancel(),

@@ -225,6 +225,24 @@ class LatestBackupTest {
         assertShown("canceled", "was canceled");
     }
 
+    @Test
+    void aFailureStaysWhileItsJobIsRetriedAndWhenThatIsCanceled() throws Exception {
+        backUpWhile("b1", StoreHooks.NONE, "completed");
+        backUpWhile("b2", REFUSING_WRITES, "failed");
+        String job = node.jobs("backup").get(0).string("id");
+
+        node.store().setHook(StoreHooks.failingAlways());
+        assertThat(node.post("/jobs/" + job + "/retry", "")).startsWith("20");
+        Awaitility.await().until(() -> waits(node.job(job)));
+        assertThat(failure()).contains(REFUSED);
+
+        cancel(job);
+        node.store().setHook(StoreHooks.NONE);
+        assertShown("failed", REFUSED);
+        backUpWhile("b3", StoreHooks.NONE, "completed");
+        assertNothingShown();
+    }
+
     private void cancel(String job) {
         node.post("/jobs/" + job + "/cancel", "");
         node.await(job, "canceled");

@@ -20,6 +20,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +62,7 @@ public final class TaskQueue implements AutoCloseable {
     private final DaemonThreadPool defaultExecutor;
     private final boolean manualTicks;
     private final int maxPending;
+    private final Function<Task, Optional<String>> savedOnRetry;
     private final Duration closeTimeout;
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -83,6 +85,7 @@ public final class TaskQueue implements AutoCloseable {
                 new TaskRunner(new Backoff(settings.random)),
                 new TaskWorkers.Settings(index.newId().value(), settings.workers, executor, timer::wake));
         this.maxPending = settings.maxPending;
+        this.savedOnRetry = settings.savedOnRetry;
         this.closeTimeout = settings.closeTimeout;
         index.load();
     }
@@ -198,7 +201,8 @@ public final class TaskQueue implements AutoCloseable {
     }
 
     /**
-     * Runs a failed or canceled task again, at once and with all its attempts. The text that its handler saved is still available.
+     * Runs a failed or canceled task again, at once and with all its attempts. The text that its handler saved is still available,
+     * unless {@link TaskQueueBuilder#saveOnRetry} replaces it.
      *
      * @return the task after this call
      * @throws UnknownTaskException if the task does not exist
@@ -211,7 +215,7 @@ public final class TaskQueue implements AutoCloseable {
         Task retried = index.update(id, current -> switch (current.state()) {
                     case FAILED, CANCELED -> {
                         requireCapacity();
-                        yield Optional.of(TaskTransitions.retried(current, now));
+                        yield Optional.of(TaskTransitions.retried(current, savedOnRetry.apply(current), now));
                     }
                     case PENDING, RUNNING, COMPLETED ->
                         throw new TaskConflictException(current.state(), "failed or canceled");

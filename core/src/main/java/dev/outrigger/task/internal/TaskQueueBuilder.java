@@ -33,6 +33,7 @@ public final class TaskQueueBuilder {
     int maxPending = 10_000;
     int historyLimit = 1_000;
     Function<Collection<Task>, Set<TaskId>> kept = tasks -> Set.of();
+    Function<Task, Optional<String>> savedOnRetry = Task::saved;
     Duration closeTimeout = Duration.ofSeconds(10);
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
@@ -87,6 +88,16 @@ public final class TaskQueueBuilder {
      */
     public TaskQueueBuilder keep(Function<Collection<Task>, Set<TaskId>> selection) {
         this.kept = requireNonNull(selection, "selection");
+        return this;
+    }
+
+    /**
+     * Sets the saved text with which a {@linkplain TaskQueue#retry retried} task begins. Default: the text that it has.
+     *
+     * @param text receives the task as it has ended; must not call the queue
+     */
+    public TaskQueueBuilder saveOnRetry(Function<Task, Optional<String>> text) {
+        this.savedOnRetry = requireNonNull(text, "text");
         return this;
     }
 

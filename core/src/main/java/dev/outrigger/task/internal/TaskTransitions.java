@@ -96,9 +96,10 @@ final class TaskTransitions {
         return next.buildNext(now);
     }
 
-    /** A caller retries the task with all its attempts. The saved text stays. */
-    static Task retried(Task task, Instant now) {
+    /** A caller retries the task with all its attempts. */
+    static Task retried(Task task, Optional<String> saved, Instant now) {
         TaskBuilder next = pending(task, now);
+        next.saved = saved;
         next.attempts = 0;
         next.waits = 0;
         next.cancelRequested = false;

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
@@ -10,6 +11,7 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -25,6 +27,8 @@ import java.util.Optional;
  * @param error why it is not complete, for people; empty if there is nothing to add
  */
 record EndedBackup(TaskId job, Instant at, String location, boolean allTables, Kind kind, String error) {
+
+    private static final String BEFORE_RETRY = "before_retry";
 
     enum Kind {
         COMPLETE("is complete"),
@@ -45,8 +49,35 @@ record EndedBackup(TaskId job, Instant at, String location, boolean allTables, K
         }
     }
 
-    /** Reads the job of a backup. Empty if it has not ended, or if an operator has both requested and canceled it. */
+    /**
+     * Reads the job of a backup. Empty if it has not ended, or if an operator has both requested and canceled it. A job that is retried keeps
+     * its failure until it completes or fails again.
+     */
     static Optional<EndedBackup> ofBackup(Task job) {
+        boolean hasOutcome = job.state() == TaskState.COMPLETED || job.state() == TaskState.FAILED;
+        return hasOutcome ? ofLastRun(job) : beforeRetry(job).or(() -> ofLastRun(job));
+    }
+
+    /** Returns the text that a job saves when it is retried. For a backup it is the failure, which its record shows no longer. */
+    static Optional<String> savedOnRetry(Task job) {
+        Optional<EndedBackup> failure = job.type().equals(BackupTask.TYPE) ? ofBackup(job) : Optional.empty();
+        return failure.map(ended ->
+                        new String(JsonWriter.object(json -> json.object(BEFORE_RETRY, ended::write)), UTF_8))
+                .or(job::saved);
+    }
+
+    private static Optional<EndedBackup> beforeRetry(Task job) {
+        try {
+            return job.saved()
+                    .map(saved -> JsonReader.object(saved.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES))
+                    .filter(saved -> saved.has(BEFORE_RETRY))
+                    .map(saved -> read(saved.object(BEFORE_RETRY)));
+        } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
+            return Optional.empty(); // Saved by another version.
+        }
+    }
+
+    private static Optional<EndedBackup> ofLastRun(Task job) {
         BackupRequest request = BackupRequest.decode(job.payload());
         if (!job.state().isFinal() || (job.state() == TaskState.CANCELED && !BackupScheduler.hasMade(request.id()))) {
             return Optional.empty();

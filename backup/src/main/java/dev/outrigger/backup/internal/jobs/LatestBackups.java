@@ -23,6 +23,7 @@ import dev.outrigger.metrics.MetricType;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.task.internal.TaskQueueBuilder;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -78,8 +79,13 @@ public final class LatestBackups {
         this.jobs = jobs;
     }
 
+    /** Makes a queue keep the failures, beyond its history and when their jobs are retried. */
+    public TaskQueueBuilder keepIn(TaskQueueBuilder queue) {
+        return queue.keep(this::jobsToKeep).saveOnRetry(EndedBackup::savedOnRetry);
+    }
+
     /** Returns the jobs whose records must stay, since they are the latest of their series. */
-    public Set<TaskId> jobsToKeep(Collection<Task> newestFirst) {
+    private Set<TaskId> jobsToKeep(Collection<Task> newestFirst) {
         return own(newestFirst).values().stream().map(EndedBackup::job).collect(toSet());
     }
 
