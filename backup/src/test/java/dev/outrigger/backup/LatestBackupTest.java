@@ -165,6 +165,19 @@ class LatestBackupTest {
         node.clock.jump(Duration.ofHours(-1));
         backUpWhile("b2", REFUSING_WRITES, "failed");
         assertShown("failed", REFUSED);
+        node.clock.jump(Duration.ofHours(2));
+        assertThat(failure()).contains(REFUSED);
+    }
+
+    @Test
+    void aFailureFromTheFutureIsShownUntilALaterBackupIsComplete() throws Exception {
+        backUpWhile("b1", StoreHooks.NONE, "completed");
+        node.clock.jump(DAY);
+        backUpWhile("b2", REFUSING_WRITES, "failed");
+        node.clock.jump(DAY.negated());
+        assertThat(failure()).contains(REFUSED);
+        backUpWhile("b3", StoreHooks.NONE, "completed");
+        assertNothingShown();
     }
 
     private void failSnapshots(boolean all) {
@@ -241,6 +254,20 @@ class LatestBackupTest {
         assertShown("failed", REFUSED);
         backUpWhile("b3", StoreHooks.NONE, "completed");
         assertNothingShown();
+    }
+
+    @Test
+    void aBackupThatFailsAfterALaterOneIsCompleteIsShown() throws Exception {
+        node.store().setHook(StoreHooks.failing(Operation.PUT_IF_ABSENT, "-inprogress.json"));
+        String first = jobIdOf(node.post("/backup?wait=0", backupRequest("b1")));
+        Awaitility.await().until(() -> waits(node.job(first)));
+        backUpWhile("b2", StoreHooks.NONE, "completed");
+
+        node.store().setHook(REFUSING_WRITES);
+        node.advance(Duration.ofMinutes(5));
+        node.await(first, "failed");
+        node.store().setHook(StoreHooks.NONE);
+        assertShown("given_up", "was given up: " + NO_ANSWER + ": 403 AccessDenied");
     }
 
     private void cancel(String job) {

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 /**
  * Knows which backups have failed, and are not made up for yet. Safe for use by many threads; only the thread of {@link #sharing} blocks.
  *
- * <p>Backups form series, and the latest of each counts. Those of all tables to a location with a schedule are one series, so that no other
+ * <p>Backups form series, and the last of each to end counts. Those of all tables to a location with a schedule are one series, so that no other
  * backup hides a failed scheduled one. All others are one more series, which any complete backup continues.
  *
  * <p>The records of jobs are the source, so a restart changes nothing. The members of a cluster share the latest backups in the plan store,
@@ -93,17 +93,45 @@ public final class LatestBackups {
     private Map<String, EndedBackup> own(Collection<Task> newestFirst) {
         Map<String, EndedBackup> latest = new TreeMap<>();
         Stream.concat(scheduled.stream(), Stream.of(UNSCHEDULED))
-                .forEach(series -> newestFirst.stream()
-                        .filter(job -> job.type().equals(BackupTask.TYPE))
-                        .flatMap(job -> EndedBackup.ofBackup(job).stream())
-                        .filter(backup -> continues(backup, series))
-                        .findFirst()
-                        .ifPresent(backup -> latest.put(series, backup)));
+                .forEach(series -> lastToEnd(newestFirst, series).ifPresent(backup -> latest.put(series, backup)));
         newestFirst.stream()
                 .filter(job -> job.type().equals(BackupScheduler.TYPE) && job.state() == TaskState.FAILED)
                 .flatMap(job -> EndedBackup.ofFailedRun(job).stream())
                 .forEach(run -> latest.merge(run.location(), run, BinaryOperator.maxBy(byTime())));
         return latest;
+    }
+
+    /** Returns the backup of a series that has ended last. One that has waited may end after a newer one. */
+    private Optional<EndedBackup> lastToEnd(Collection<Task> newestFirst, String series) {
+        Comparator<EndedBackup> byTime = byTime();
+        Optional<EndedBackup> last = Optional.empty();
+        Instant lastCreated = Instant.MAX;
+        for (Task job : newestFirst) {
+            // If an older job has a later time of creation, the clock was set back, and only the order of the jobs
+            // counts.
+            if (!job.type().equals(BackupTask.TYPE) || job.createdAt().isAfter(lastCreated)) {
+                continue;
+            }
+            if (last.filter(newer -> hasEndedBefore(job, newer)).isPresent()) {
+                continue;
+            }
+            Optional<EndedBackup> backup = EndedBackup.ofBackup(job).filter(ended -> continues(ended, series));
+            if (backup.isPresent() && (last.isEmpty() || byTime.compare(backup.get(), last.get()) > 0)) {
+                last = backup;
+                lastCreated = job.createdAt();
+            }
+        }
+        return last;
+    }
+
+    /** Needs no look into the job. A complete backup in the future hides no other, and a failure in the future stays. */
+    private boolean hasEndedBefore(Task job, EndedBackup newer) {
+        return job.updatedAt().isBefore(newer.at())
+                && (newer.isFailure() || newer.at().isBefore(future()));
+    }
+
+    private Instant future() {
+        return clock.instant().plus(BackupScheduler.MAX_CLOCK_DIFFERENCE);
     }
 
     private boolean continues(EndedBackup backup, String series) {
@@ -113,7 +141,7 @@ public final class LatestBackups {
 
     /** A time in the future comes from a clock that was wrong, and must not hide what happens until then. */
     private Comparator<EndedBackup> byTime() {
-        Instant future = clock.instant().plus(BackupScheduler.MAX_CLOCK_DIFFERENCE);
+        Instant future = future();
         return Comparator.comparing((EndedBackup backup) -> backup.at().isBefore(future))
                 .thenComparing(EndedBackup::at)
                 .thenComparing(EndedBackup::job);
