@@ -4,6 +4,7 @@ import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
@@ -122,6 +123,38 @@ class LateCancelTest {
             assertThat(statuses(coordinator.job(job))).containsExactly("completed");
             Awaitility.await().until(() -> cluster.plans.list().isEmpty());
             assertThat(cluster.node("n2").files(TestCluster.UPPER)).isEqualTo(Map.of("shards/2/c", "c at n3"));
+        }
+    }
+
+    @Test
+    void inAClusterTheJobFailsIfThePlanStoreIsDownAndThePlanIsCanceledLater() throws Exception {
+        try (TestCluster cluster = new TestCluster(directory, builder -> builder)) {
+            TestCluster.Node coordinator = cluster.node("n1");
+            coordinator.post("/backup", backupRequest("b1"));
+            cluster.node("n3").close(); // The restore waits for this member until its plan is canceled.
+            String job = jobIdOf(coordinator.post("/restore", backupRequest("b1", OVERWRITE)));
+            coordinator.await(job, "running");
+            cluster.plans.setListener(new StepListener() {
+                @Override
+                public void before(String step) throws IOException {
+                    throw new IOException("no majority");
+                }
+            });
+
+            coordinator.post("/jobs/" + job + "/cancel", "");
+            Awaitility.await().until(() -> hasEnded(coordinator.job(job)));
+            assertThat(coordinator.job(job).string("state")).isEqualTo("failed");
+            assertThat(coordinator.job(job).string("last_error")).startsWith("canceled, but tables may be restored");
+
+            cluster.plans.setListener(StepListener.NONE);
+            Awaitility.await()
+                    .until(() -> new RestorePlans(cluster.plans)
+                            .list().plans().stream()
+                                    .flatMap(plan -> plan.tables().stream())
+                                    .allMatch(table -> table.state().isSettled()));
+            cluster.node("n3").start();
+            Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+            assertThat(cluster.node("n2").files(TestCluster.UPPER)).isEqualTo(Map.of("shards/2/c", "c at n2"));
         }
     }
 

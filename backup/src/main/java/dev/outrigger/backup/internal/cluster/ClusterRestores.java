@@ -115,7 +115,12 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     @Override
     public boolean isCanceled(RestoreId restore) {
         List<Task> jobs = jobs(restore);
-        return !jobs.isEmpty() && jobs.stream().allMatch(job -> job.state() == TaskState.CANCELED);
+        return !jobs.isEmpty() && jobs.stream().allMatch(ClusterRestores::wasCanceled);
+    }
+
+    /** A canceled job fails if it cannot cancel its plan. */
+    private static boolean wasCanceled(Task job) {
+        return job.state() == TaskState.CANCELED || (job.state() == TaskState.FAILED && job.cancelRequested());
     }
 
     @Override

@@ -122,8 +122,8 @@ final class FollowRestoreTask implements TaskHandler {
     }
 
     /**
-     * Cancels the plan if the job is canceled. If the plan store fails now, the reconciler cancels the plan later because it sees the
-     * canceled job.
+     * Cancels the plan if the job is canceled. If the plan store fails now, the job fails, since a table may be live. The reconciler sees
+     * that job, and cancels the plan later.
      *
      * @return a result if the restore has ended or a table is live. The plan stays until all members have put it in place
      */
@@ -141,8 +141,8 @@ final class FollowRestoreTask implements TaskHandler {
                 return Optional.of(result(context, plan.get(), saveOutcome(context, plan.get())));
             }
         } catch (IOException e) {
-            LOG.warn("The plan of restore {} could not be canceled yet", restore, e);
-            control.log("the plan could not be canceled yet, so tables may be restored");
+            throw TaskFailure.terminal(
+                    "canceled, but tables may be restored: the plan store of the cluster does not answer", e);
         }
         return Optional.empty();
     }
