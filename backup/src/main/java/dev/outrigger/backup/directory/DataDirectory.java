@@ -102,7 +102,7 @@ final class DataDirectory implements TableLayout {
     private static Optional<TableName> nameOf(Path entry) {
         try {
             return Optional.ofNullable(entry.getFileName())
-                    .filter(Names::isExact)
+                    .filter(FileNames::isExact)
                     .map(name -> new TableName(name.toString()));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
@@ -124,7 +124,7 @@ final class DataDirectory implements TableLayout {
             if (nameOf(entry).isEmpty() && standIn(entry).equals(table)) {
                 throw new TableException("directory: " + quoted(String.valueOf(entry.getFileName()))
                         + " cannot be the name of a table (expected: at most 96 bytes when percent-encoded, and "
-                        + Names.LOCALE_REMEDY + " the directory)");
+                        + FileNames.LOCALE_REMEDY + " the directory)");
             }
         }
     }
@@ -155,7 +155,7 @@ final class DataDirectory implements TableLayout {
                     : Optional.of("table: " + quoted(name)
                             + " (expected: the name of a directory, without a dot at its start)");
         } catch (InvalidPathException e) {
-            return Optional.of("table: " + quoted(name) + " (expected: " + Names.LOCALE_REMEDY + " the table)");
+            return Optional.of("table: " + quoted(name) + " (expected: " + FileNames.LOCALE_REMEDY + " the table)");
         }
     }
 
@@ -197,12 +197,12 @@ final class DataDirectory implements TableLayout {
 
     @Override
     public List<String> warnings() throws IOException {
-        Map<String, Names> byReason = new LinkedHashMap<>();
+        Map<String, FileNames> byReason = new LinkedHashMap<>();
         for (Path entry : FileTree.list(root)) {
             String name = String.valueOf(entry.getFileName());
             if (!name.equals(OWN)) {
                 whyLeftOut(entry)
-                        .ifPresent(reason -> byReason.computeIfAbsent(reason, first -> new Names())
+                        .ifPresent(reason -> byReason.computeIfAbsent(reason, first -> new FileNames())
                                 .add(name));
             }
         }

@@ -25,7 +25,7 @@ final class EmptyDirectories {
     private EmptyDirectories() {}
 
     /** @param omitted receives the directories for which there is no room */
-    static TableDescription describe(List<String> directories, Names omitted) {
+    static TableDescription describe(List<String> directories, FileNames omitted) {
         if (directories.isEmpty()) {
             return TableDescription.NONE;
         }
@@ -66,7 +66,8 @@ final class EmptyDirectories {
             }
             return directory;
         } catch (InvalidPathException e) {
-            throw new TableException("directory: " + quoted(name) + " (expected: " + Names.LOCALE_REMEDY + " it)", e);
+            throw new TableException(
+                    "directory: " + quoted(name) + " (expected: " + FileNames.LOCALE_REMEDY + " it)", e);
         }
     }
 }

@@ -109,9 +109,9 @@ final class SnapshotFiles extends TableVisitor {
     }
 
     private void requireStorable(String name, Path path, BasicFileAttributes attributes) throws TableException {
-        if (!Names.isExact(table.directory.relativize(path))) {
+        if (!FileNames.isExact(table.directory.relativize(path))) {
             throw new TableException("file: " + quoted(name) + " has a name that this process cannot read (expected: "
-                    + Names.LOCALE_REMEDY + " the file)");
+                    + FileNames.LOCALE_REMEDY + " the file)");
         }
         if (name.indexOf('\\') >= 0) {
             throw new TableException(

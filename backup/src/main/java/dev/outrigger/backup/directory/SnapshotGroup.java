@@ -158,7 +158,7 @@ final class SnapshotGroup implements Closeable {
             throws Exception {
         SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, isClosed);
         List<ShardFile> files = visitor.take();
-        Names omitted = new Names();
+        FileNames omitted = new FileNames();
         TableDescription description = EmptyDirectories.describe(visitor.emptyDirectories, omitted);
         List<String> warnings = new ArrayList<>();
         if (!visitor.excludedNames.isEmpty()) {

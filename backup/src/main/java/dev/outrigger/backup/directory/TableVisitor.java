@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Visits the files of a table that the host has not excluded. Does not follow symbolic links. Used by one thread, once. */
 abstract class TableVisitor extends SimpleFileVisitor<Path> {
 
-    final Names excludedNames = new Names();
+    final FileNames excludedNames = new FileNames();
 
     /** The directories in which nothing was visited. */
     final List<String> emptyDirectories = new ArrayList<>();
@@ -77,7 +77,7 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
     }
 
     private void visitEmpty(Path directory) throws IOException {
-        if (Names.isExact(table.relativize(directory))) {
+        if (FileNames.isExact(table.relativize(directory))) {
             emptyDirectories.add(nameOf(directory));
         } else {
             visit(nameOf(directory), directory, Files.readAttributes(directory, BasicFileAttributes.class));
