@@ -91,7 +91,7 @@ class LocalShardTest {
             stage(own.nodes());
             own.node("n1").shard(0).install(restore, LogPosition.NONE);
             own.stop("n1", "n2", "n3");
-            List.of("n1", "n2", "n3").forEach(own::start);
+            own.startAll("n1", "n2", "n3");
             own.awaitLeaders();
             ClusterKeys keys = own.node("n2").keys();
             assertThat(keys.get(OLD)).isEmpty();
