@@ -220,7 +220,7 @@ class FaultyBackupSourceTest {
 
     @Test
     void aDuplicateFileFailsTheTable() throws Exception {
-        assertOnlyTheBadOneFails(snapshot(shard(0, file("a", 1, "a"), file("a", 1, "a"))), UNREADABLE);
+        assertOnlyTheBadOneFails(snapshot(shard(0, file("a", 1, "a"), file("a", 1, "a"))), conflict("a"));
     }
 
     @Test
@@ -235,7 +235,12 @@ class FaultyBackupSourceTest {
 
     @Test
     void aFileThatIsAlsoADirectoryFailsTheTable() throws Exception {
-        assertOnlyTheBadOneFails(snapshot(shard(0, file("a", 1, "a"), file("a/b", 1, "a"))), UNREADABLE);
+        assertOnlyTheBadOneFails(snapshot(shard(0, file("a", 1, "a"), file("a/b", 1, "a"))), conflict("a/b"));
+    }
+
+    private static String conflict(String path) {
+        return "path: '" + path + "' (expected: sorted paths, each once, none below another file, and no name of the"
+                + " archive's own entries); rename the file, or leave it out of backups";
     }
 
     @Test
