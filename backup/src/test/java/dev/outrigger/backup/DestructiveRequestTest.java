@@ -201,10 +201,23 @@ class DestructiveRequestTest {
                 .allMatch(warning -> warning.length() < 150);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            older_than=2020-01-01T00:00:00Z | older_than: has no effect here (expected: older_than in the query)
+            comment=x&olderThan=2020 | olderThan: has no effect here (expected: older_than in the query)
+            {"rule":"daily" | rule: has no effect here (expected: rule in the query)
+            dyr_run=true | dyr_run: has no effect here (expected: dry_run in the query)
+            """)
+    void aFilterInABodyThatIsNoJsonIsRefused(String body, String error) throws Exception {
+        assertThat(responseText(node.send(Method.DELETE, Call.WRITER.target, body)))
+                .isEqualTo(problem(400, error));
+        assertNothingBegan();
+    }
+
     @Test
-    void aDeletionIgnoresABodyThatIsNoJsonAndHasNoDryRun() {
+    void aDeletionIgnoresABodyThatIsNoJsonAndHasNoKnownName() {
         assertThat(responseText(node.send(Method.DELETE, Call.DELETE.target, "null")))
                 .startsWith("202 ")
-                .contains("\"status\":\"deleting\"");
+                .contains("\"status\":\"deleting\"", "body: no JSON object, ignored");
     }
 }

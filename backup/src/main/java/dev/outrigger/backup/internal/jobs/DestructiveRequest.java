@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
 import static dev.outrigger.http.internal.DryRunGuard.DRY_RUN;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.restore.DryRun;
 import dev.outrigger.http.Operation;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +42,8 @@ record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
 
     /** Responses call the tables so. */
     private static final Set<String> NAMES_OF_TABLES = Set.of("table", "tables");
+
+    private static final Pattern WORD = Pattern.compile("[\\w-]+");
 
     private static final int MAX_WARNINGS = 20;
     private static final int MAX_NAME_CHARS = 100;
@@ -70,9 +75,24 @@ record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
                 warnings.add(ignored(name, "field"));
             }
         }
+        if (operation.body().isEmpty() && body.names().isEmpty()) {
+            checkText(new String(request.body(), UTF_8), parameters).ifPresent(warnings::add);
+        }
         return new DestructiveRequest(
                 DryRunGuard.values(request, body, DRY_RUN),
                 warnings.stream().limit(MAX_WARNINGS).toList());
+    }
+
+    /**
+     * Checks a body without fields. It may be a form with a filter, as {@code curl -d} sends one, or JSON with a typing error.
+     *
+     * @return a warning, if the body has any word
+     */
+    private static Optional<String> checkText(String body, List<String> parameters) {
+        List<String> words =
+                WORD.matcher(body).results().map(MatchResult::group).toList();
+        words.forEach(word -> refuseSimilar(word, List.of(), parameters, "query"));
+        return words.isEmpty() ? Optional.empty() : Optional.of("body: no JSON object, ignored");
     }
 
     /** A deletion describes no body, since that would be a required one. */
