@@ -1,14 +1,18 @@
 package dev.outrigger.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +26,7 @@ class ClusterScheduleTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration LONGEST_DELAY = Duration.ofMinutes(5);
+    private static final RestoreId LATEST_BACKUPS = new RestoreId("clock-latest-backups");
 
     @TempDir
     Path directory;
@@ -181,6 +186,38 @@ class ClusterScheduleTest {
         cluster.nodes.values().forEach(node -> node.store.setHook(StoreHooks.NONE));
         cluster.clock.advance(Duration.ofSeconds(1));
         assertThat(other.post("/backup", TestNode.backupRequest("b1"))).contains("\"status\":\"completed\"");
+        awaitLatestFailure("none");
+    }
+
+    private void storeLatestBackups(int version) throws IOException {
+        String sample = """
+                {"version":%d,"series":{"s3://bucket/backups":{"job_id":"01KDB8Q0X2M4N6P8R0T2V4W6Y8","at":"2020-01-02T03:04:05.678Z",
+                "location":"s3://bucket/backups","all_tables":true,"kind":"given_up","error":"no answer"}}}""".formatted(version);
+        cluster.plans.write(LATEST_BACKUPS, PlanStore.ABSENT, sample.getBytes(UTF_8));
+    }
+
+    @Test
+    void theLatestBackupsOfVersion1AreRead() throws Exception {
+        storeLatestBackups(1);
+        awaitLatestFailure("was given up: no answer");
+    }
+
+    @Test
+    void theLatestBackupsOfALaterVersionAreNotOverwritten() throws Exception {
+        storeLatestBackups(2);
+        cluster.node("n1").post("/backup", TestNode.backupRequest("b1"));
+        AtomicInteger reads = new AtomicInteger();
+        cluster.plans.setListener(new StepListener() {
+            @Override
+            public void after(String step) {
+                if (Thread.currentThread().getName().equals("outrigger-backup-latest")) {
+                    reads.incrementAndGet();
+                }
+            }
+        });
+        Awaitility.await().until(() -> reads.get() > 2 * cluster.nodes.size());
+
+        assertThat(cluster.plans.read(LATEST_BACKUPS).orElseThrow().version()).isEqualTo(PlanStore.ABSENT + 1);
         awaitLatestFailure("none");
     }
 

@@ -59,6 +59,7 @@ public final class LatestBackups {
 
     private static final Log LOG = Log.of("outrigger.backup");
     private static final RestoreId REGISTER = new RestoreId(RestorePlan.SCHEDULE_PREFIX + "latest-backups");
+    private static final int REGISTER_VERSION = 1;
     private static final String UNSCHEDULED = "unscheduled";
     private static final List<Kind> FAILURES = List.of(Kind.FAILED, Kind.PARTIAL, Kind.GIVEN_UP, Kind.CANCELED);
 
@@ -208,6 +209,10 @@ public final class LatestBackups {
     /** Writes nothing before the first failure. If another member writes at the same time, the next call merges again. */
     private void share(PlanStore plans) throws IOException {
         Optional<PlanStore.StoredPlan> stored = plans.read(REGISTER);
+        if (stored.filter(register -> isOfLaterVersion(register.content())).isPresent()) {
+            shared = Map.of(); // To write it would erase what upgraded members know.
+            return;
+        }
         Map<String, EndedBackup> known =
                 stored.map(register -> decode(register.content())).orElse(Map.of());
         shared = known;
@@ -217,8 +222,18 @@ public final class LatestBackups {
             plans.write(
                     REGISTER,
                     stored.map(PlanStore.StoredPlan::version).orElse(PlanStore.ABSENT),
-                    JsonWriter.object(json -> json.object(
-                            "series", all -> latest.forEach((series, backup) -> all.object(series, backup::write)))));
+                    JsonWriter.object(json -> json.field("version", REGISTER_VERSION)
+                            .object(
+                                    "series",
+                                    all -> latest.forEach((series, backup) -> all.object(series, backup::write)))));
+        }
+    }
+
+    private static boolean isOfLaterVersion(byte[] content) {
+        try {
+            return JsonReader.object(content, RestorePlan.MAX_BYTES).longValue("version") > REGISTER_VERSION;
+        } catch (JsonFormatException e) {
+            return false;
         }
     }
 
