@@ -16,6 +16,8 @@ import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restore is canceled when it has replaced a table already. */
 class LateCancelTest {
@@ -91,6 +93,29 @@ class LateCancelTest {
                     .isEqualTo(
                             "canceled, but tables may be restored: the host cannot tell whether table orders exists");
             assertThat(node.restart().tables.leftovers()).isNotEmpty().isEqualTo(before);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theJobFailsIfItsPlanCannotBeRead(boolean isUnchecked) throws Exception {
+        try (TestNode node = newNode()) {
+            String job = interruptedRestore(node);
+            node.plans.setListener(new StepListener() {
+                @Override
+                public void before(String step) throws IOException {
+                    if (step.equals("read plan")) {
+                        if (isUnchecked) {
+                            throw new IllegalStateException("on purpose");
+                        }
+                        throw new IOException("on purpose");
+                    }
+                }
+            });
+            node.post("/jobs/" + job + "/cancel", "");
+            Awaitility.await().until(() -> hasEnded(node.job(job)));
+            assertThat(node.job(job).string("state")).isEqualTo("failed");
+            assertThat(node.job(job).string("last_error")).startsWith("canceled, but tables may be restored");
         }
     }
 

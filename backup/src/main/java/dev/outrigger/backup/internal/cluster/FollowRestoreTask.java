@@ -21,6 +21,7 @@ import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskStopException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,6 +57,18 @@ final class FollowRestoreTask implements TaskHandler {
     public TaskResult run(TaskContext context) throws TaskFailure, InterruptedException {
         RestoreId restore = new RestoreId(context.task().payload());
         TaskControl control = new TaskControl(context, bytes -> {});
+        try {
+            return follow(context, control, restore);
+        } catch (TaskStopException e) {
+            throw e;
+        } catch (RuntimeException | Error e) {
+            control.failIfCanceled(e, RestoreTask.UNEXPECTED);
+            throw e;
+        }
+    }
+
+    private TaskResult follow(TaskContext context, TaskControl control, RestoreId restore)
+            throws TaskFailure, InterruptedException {
         boolean isProtected = false;
         boolean failing = false;
         while (true) {
@@ -141,8 +154,7 @@ final class FollowRestoreTask implements TaskHandler {
                 return Optional.of(result(context, plan.get(), saveOutcome(context, plan.get())));
             }
         } catch (IOException e) {
-            throw TaskFailure.terminal(
-                    "canceled, but tables may be restored: the plan store of the cluster does not answer", e);
+            control.failIfCanceled(e, "the plan store of the cluster does not answer");
         }
         return Optional.empty();
     }

@@ -122,9 +122,12 @@ public final class Reconciler {
             failing = false;
             removeOrphans(found);
             for (RestorePlan plan : found.plans()) {
-                if (!plan.isDraft()) {
-                    advance(plan);
+                if (plan.isDraft()) {
+                    continue;
                 }
+                // Canceled first: a table that is staged must not go live after its job has ended.
+                boolean isCanceled = isOwn(plan) && node.isCanceled(plan.restore());
+                advance(isCanceled ? plans.cancel(plan.restore()).orElse(plan) : plan);
             }
             node.setMissingTables(missingTables(found));
             cleanUp(found);
@@ -220,9 +223,7 @@ public final class Reconciler {
                 cleanUpDraft(plan, liveMembers.get());
             } else if (liveMembers.get().isDone(plan)) {
                 cleanUpDone(plan, liveMembers.get());
-            } else if (isOwn(plan) && node.isCanceled(plan.restore())) {
-                plans.cancel(plan.restore());
-            } else if (isOwn(plan)) {
+            } else if (isOwn(plan) && !node.isCanceled(plan.restore())) {
                 node.ensureJob(plan.restore());
             }
         }

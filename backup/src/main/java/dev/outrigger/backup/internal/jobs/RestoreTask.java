@@ -35,6 +35,9 @@ public final class RestoreTask implements TaskHandler {
 
     public static final String TYPE = "restore";
 
+    /** The reason of a failure whose message is not for clients. */
+    public static final String UNEXPECTED = "it could not be done; the log has more";
+
     private static final Log LOG = Log.of("outrigger.backup");
     private static final String CANCELED = "canceled";
 
@@ -87,9 +90,11 @@ public final class RestoreTask implements TaskHandler {
             throw e;
         } catch (IOException e) {
             ended = control.isLastAttempt(e);
+            control.failIfCanceled(e, TaskControl.describe(e));
             throw TaskControl.failure(e);
         } catch (RuntimeException | Error e) {
             ended = control.isLastAttempt(e);
+            control.failIfCanceled(e, UNEXPECTED);
             throw e;
         } finally {
             if (ended) {
@@ -138,17 +143,14 @@ public final class RestoreTask implements TaskHandler {
     }
 
     /** Returns a result if the cancellation is too late for a table. So a job that ends as canceled has changed no table. */
-    private Optional<TaskResult> cancel(TaskContext context, RestorePlan plan, RestoreJob job) throws TaskFailure {
-        try {
-            List<RestoredTable> tables = job.abort(CANCELED);
-            if (tables.stream().anyMatch(RestoredTable::isLive)) {
-                return Optional.of(ended(context, plan, tables));
-            }
-            remove(plan, tables);
-            return Optional.empty();
-        } catch (IOException e) {
-            throw TaskFailure.terminal("canceled, but tables may be restored: " + TaskControl.describe(e), e);
+    private Optional<TaskResult> cancel(TaskContext context, RestorePlan plan, RestoreJob job)
+            throws IOException, TaskFailure {
+        List<RestoredTable> tables = job.abort(CANCELED);
+        if (tables.stream().anyMatch(RestoredTable::isLive)) {
+            return Optional.of(ended(context, plan, tables));
         }
+        remove(plan, tables);
+        return Optional.empty();
     }
 
     /** Removes the plan last: if the process ends before, the next attempt repeats the rest. */
@@ -173,8 +175,7 @@ public final class RestoreTask implements TaskHandler {
                 throw e;
             }
             LOG.warn("Restore {} failed in its last attempt", restore, e);
-            return job.abort(
-                    e instanceof IOException io ? TaskControl.describe(io) : "it could not be done; the log has more");
+            return job.abort(e instanceof IOException io ? TaskControl.describe(io) : UNEXPECTED);
         }
     }
 

@@ -155,6 +155,13 @@ public final class TaskControl implements JobControl {
         return TaskFailure.retryable(error, e);
     }
 
+    /** Fails a canceled restore whose attempt has failed. The queue would end it as canceled, which says that no table was changed. */
+    public void failIfCanceled(Throwable failure, String reason) throws TaskFailure {
+        if (isCanceled()) {
+            throw TaskFailure.terminal("canceled, but tables may be restored: " + reason, failure);
+        }
+    }
+
     /** Returns the error of a job whose host, store or disk failed. Clients may read it. */
     static String describe(IOException failure) {
         return failure instanceof UnknownTableStateException

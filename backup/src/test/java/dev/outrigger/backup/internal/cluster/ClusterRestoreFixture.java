@@ -98,6 +98,7 @@ final class ClusterRestoreFixture {
         private FaultInjector faults = FaultInjector.none();
         private Executor executor = Runnable::run;
         boolean followsRestore;
+        boolean hasCanceledJob;
 
         /** Members that this member does not know yet. */
         final Set<NodeAddress> unknownMembers = new HashSet<>();
@@ -282,7 +283,7 @@ final class ClusterRestoreFixture {
 
         @Override
         public boolean isCanceled(RestoreId restore) {
-            return false;
+            return hasCanceledJob;
         }
 
         @Override

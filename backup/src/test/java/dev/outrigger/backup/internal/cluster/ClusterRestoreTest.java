@@ -227,6 +227,25 @@ class ClusterRestoreTest {
         }
     }
 
+    /** The job could not cancel the plan, since the plan store did not answer. */
+    @Test
+    void aCoordinatorWhoseJobIsCanceledPutsNoStagedTableLive() throws Exception {
+        ClusterRestoreFixture fixture = ordered();
+        List<ClusterRestoreFixture.Member> members = List.copyOf(fixture.members.values());
+        for (int turn = 0;
+                fixture.plan().orElseThrow().table(ORDERS).orElseThrow().state() != TableState.STAGED;
+                turn++) {
+            members.get(turn % members.size()).reconcile();
+        }
+        ClusterRestoreFixture.Member coordinator =
+                fixture.members.get(fixture.plan().orElseThrow().coordinator());
+        coordinator.hasCanceledJob = true;
+        coordinator.reconcile();
+        fixture.rounds(20, backup);
+        fixture.assertOld("canceled", ORDERS);
+        fixture.assertNoLeftovers("canceled");
+    }
+
     @Test
     void aLiveTableStaysLiveAfterACancel() throws Exception {
         ClusterRestoreFixture fixture = ordered();
