@@ -80,7 +80,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         super(data);
         this.settings = settings;
         this.data = data;
-        this.guard = new LockGuard(settings.process);
+        this.guard = LockGuard.of(settings.process, data.realRoot);
         this.staging = new StagingDirectory(data.root.resolve(DataDirectory.OWN).resolve("restores"));
         this.temporary = data.root.resolve(DataDirectory.OWN).resolve("temporary");
     }

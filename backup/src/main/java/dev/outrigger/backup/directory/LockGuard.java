@@ -6,6 +6,8 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Closes the live files that the library has read. To close a file drops all POSIX locks of the process on it, also through a link. So files
@@ -18,7 +20,14 @@ final class LockGuard {
     /** A look takes time for each descriptor of the process. With batches of this part of them, the time for each file stays the same. */
     private static final int DESCRIPTORS_PER_FILE = 10;
 
+    /**
+     * The guards that have streams. They outlive their {@link DirectoryTables}, since the JVM closes a stream that nothing
+     * refers to. The next one for the same directory takes over.
+     */
+    private static final Set<LockGuard> WITH_STREAMS = ConcurrentHashMap.newKeySet();
+
     private final Path process;
+    private final Path root;
 
     // Guarded by this.
     private final List<Kept> kept = new ArrayList<>();
@@ -27,13 +36,30 @@ final class LockGuard {
 
     private record Kept(InputStream stream, LiveTable table, LiveFile file) {}
 
-    LockGuard(Path process) {
+    private LockGuard(Path process, Path root) {
         this.process = process;
+        this.root = root;
+    }
+
+    /** @param root the real path of the data directory */
+    static LockGuard of(Path process, Path root) {
+        return WITH_STREAMS.stream()
+                .filter(guard -> guard.root.equals(root))
+                .findAny()
+                .orElseGet(() -> new LockGuard(process, root));
+    }
+
+    /** Sets the size of batches. One takes at most half of the free descriptors: the host needs some, and so does the next look. */
+    synchronized void fitBatchTo(OpenFiles open) throws IOException {
+        int others = Math.max(0, open.descriptorCount() - (kept.size() - stillUsed));
+        long free = open.descriptorLimit() - others;
+        batch = (int) Math.max(1, Math.min(free / 2, Math.max(MIN_BATCH, others / DESCRIPTORS_PER_FILE)));
     }
 
     /** Closes a stream with the next batch, or at the next {@link #release}. */
     synchronized void closeLater(InputStream stream, LiveTable table, LiveFile file) throws IOException {
         kept.add(new Kept(stream, table, file));
+        WITH_STREAMS.add(this);
         if (kept.size() >= stillUsed + batch) {
             release();
         }
@@ -46,12 +72,12 @@ final class LockGuard {
         }
         OpenFiles open = OpenFiles.readDescriptors(
                 process, LiveTable.scopeOf(kept.stream().map(Kept::table).toList()));
-        batch = Math.max(MIN_BATCH, open.descriptorCount() / DESCRIPTORS_PER_FILE);
+        fitBatchTo(open);
         for (int i = kept.size() - 1; i >= 0; i--) {
             LiveFile file = kept.get(i).file();
             Use use = open.of(file.identity());
             if (!use.locks() && (file.grows() || !use.writes())) {
-                kept.remove(i).stream().close();
+                close(i);
             }
         }
         stillUsed = kept.size();
@@ -60,11 +86,19 @@ final class LockGuard {
     /** Closes the streams of a table whose files have no lock. The host takes none while the table is closed. */
     synchronized void releaseWhileClosed(LiveTable table, OpenFiles beforeClosing) throws IOException {
         for (int i = kept.size() - 1; i >= 0; i--) {
-            if (kept.get(i).table().equals(table)
+            if (kept.get(i).table().name.equals(table.name)
                     && !beforeClosing.isStillLocked(kept.get(i).file().identity())) {
-                kept.remove(i).stream().close();
+                close(i);
             }
         }
         stillUsed = Math.min(stillUsed, kept.size());
+    }
+
+    private void close(int index) throws IOException {
+        InputStream stream = kept.remove(index).stream();
+        if (kept.isEmpty()) {
+            WITH_STREAMS.remove(this);
+        }
+        stream.close();
     }
 }

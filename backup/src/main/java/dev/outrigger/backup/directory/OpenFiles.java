@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** How this process uses the files below a directory at one moment, as proc(5) of Linux tells it. To find that out opens none of them. */
@@ -26,6 +28,9 @@ final class OpenFiles {
 
     /** The fields before the path in a line of {@code maps}: addresses, permissions, offset, device and inode. */
     private static final int FIELDS_BEFORE_PATH = 5;
+
+    /** The first number is the soft limit. */
+    private static final Pattern DESCRIPTOR_LIMIT = Pattern.compile("Max open files +(\\d{1,18}) ");
 
     private final Path process;
     private final boolean isKnown;
@@ -99,6 +104,13 @@ final class OpenFiles {
     /** Returns how many descriptors of any kind the process has. */
     int descriptorCount() {
         return descriptorCount;
+    }
+
+    /** Returns how many descriptors the process may have, or the largest number if the system does not tell it. */
+    long descriptorLimit() throws IOException {
+        Path limits = process.resolve("limits");
+        Matcher line = DESCRIPTOR_LIMIT.matcher(Files.isReadable(limits) ? Files.readString(limits, ISO_8859_1) : "");
+        return line.find() ? Long.parseLong(line.group(1)) : Long.MAX_VALUE;
     }
 
     Use of(@Nullable Object file) {

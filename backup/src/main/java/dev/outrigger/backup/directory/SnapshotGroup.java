@@ -102,6 +102,7 @@ final class SnapshotGroup implements Closeable {
     Map<TableName, TableSnapshot> take() throws Exception {
         Map<TableName, TableSnapshot> snapshots = tables.get(0).locked(() -> {
             OpenFiles open = OpenFiles.read(settings.process, LiveTable.scopeOf(tables));
+            tables.get(0).guard.fitBatchTo(open);
             return take(SnapshotMoment.begin(open, begun.values().iterator().next().directory, copiesAll));
         });
         for (LiveTable table : tables) {

@@ -128,6 +128,47 @@ class LockedTableTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void theNextOpenTakesOverAFileThatMustStayOpen() throws Exception {
+        TestHost host = new TestHost(directory.resolve("data"));
+        host.write("orders/app.db", "pages");
+        try (DirectoryTables first = host.start(step -> {});
+                TableSnapshot snapshot = first.snapshot(ORDERS).orElseThrow()) {
+            host.openFile("orders/app.db", WRITE).lock();
+            TestHost.read(snapshot);
+        }
+        System.gc(); // It closes the streams that nothing refers to.
+        assertThat(isLockedForOthers(host.root.resolve("orders/app.db"))).isTrue();
+
+        host.start(step -> {}).snapshot(ORDERS).orElseThrow().close();
+        assertThat(descriptorsBelow(host.root.resolve(".outrigger/temporary"))).isZero();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aBatchLeavesHalfOfTheFreeDescriptorsToTheHost() throws Exception {
+        TestHost host = new TestHost(directory.resolve("data"));
+        for (int i = 0; i < 30; i++) {
+            host.write("orders/" + i, "pages");
+        }
+        DirectoryTablesBuilder settings = host.builder();
+        settings.process = directory.resolve("process");
+        Files.createDirectories(settings.process.resolve("fd"));
+        Files.createDirectories(settings.process.resolve("fdinfo"));
+        Files.createFile(settings.process.resolve("maps"));
+        Files.writeString(settings.process.resolve("limits"), "Max open files    20    4096    files    \n");
+        host.open.add(ORDERS);
+
+        try (TableSnapshot snapshot = settings.open().snapshot(ORDERS).orElseThrow()) {
+            for (ShardFile file : snapshot.shards().get(0).files()) {
+                file.opener().open().close();
+                assertThat(descriptorsBelow(host.root.resolve(".outrigger/temporary")))
+                        .isLessThan(10);
+            }
+        }
+    }
+
+    @Test
     void theDataDirectoryStaysLockedUntilItsLastUserClosesIt() throws Exception {
         TestHost host = new TestHost(directory.resolve("data"));
         Path file = host.root.resolve(".outrigger/lock");
