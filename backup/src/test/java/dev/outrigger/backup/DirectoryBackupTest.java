@@ -11,12 +11,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import dev.outrigger.backup.spi.BackupSource;
+import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -85,9 +87,13 @@ class DirectoryBackupTest {
     }
 
     private void start(BackupSource source) throws IOException {
+        start(source, tables, root);
+    }
+
+    private void start(BackupSource source, RestoreTarget target, Path allowed) throws IOException {
         Files.createDirectories(root);
-        Backups backups = Backups.builder("node-1", "store", "1.0", source, tables, state)
-                .root("file://" + root)
+        Backups backups = Backups.builder("node-1", "store", "1.0", source, target, state)
+                .root("file://" + allowed)
                 .throttle(bytes -> {
                     beforeTransfer.run();
                     return Duration.ZERO;
@@ -273,6 +279,40 @@ class DirectoryBackupTest {
         assertThat(json(send(Method.GET, "/backups?location=file://" + root, ""))
                         .objects("backups"))
                 .hasSize(2);
+    }
+
+    @Test
+    void wrappedTablesKeepBackupsAndStateToo() throws Exception {
+        root = data.resolve("backups");
+        state = data.resolve("ops");
+        tables = settings().open();
+        start(wrapped(BackupSource.class), wrapped(RestoreTarget.class), root);
+
+        assertThat(tablesOf(backUp("b1"))).containsExactly("orders completed");
+    }
+
+    private <T> T wrapped(Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, values) -> method.invoke(tables, values)));
+    }
+
+    @Test
+    void aLocationWithinATableTakesNoBackupAndSurvivesARestore() throws Exception {
+        write("backups/note", "one");
+        tables = settings().open();
+        start(tables, tables, directory);
+        backUp("b1");
+        TestFiles.remove(data.resolve("backups"));
+        root = Files.move(root, data.resolve("backups"));
+
+        assertThat(post("/backup", "b2", ""))
+                .startsWith("409")
+                .contains("is within table backups", "a root of its own");
+        assertThat(tablesOf(restore("b1").object("result")))
+                .containsExactly("backups skipped: it is no table here: it holds this backup", "orders completed");
+        assertThat(send(Method.GET, "/backups/b1?location=file://" + root, "")).startsWith("200");
     }
 
     @Test

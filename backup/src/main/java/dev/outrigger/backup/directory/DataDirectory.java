@@ -50,6 +50,16 @@ final class DataDirectory implements TableLayout {
         requireNotDeclared();
     }
 
+    @Override
+    public Optional<TableName> tableAround(Path directory) throws IOException {
+        for (String name : reserved.entriesAround(directory)) {
+            if (!name.startsWith(".") && whyNoTable(name).isEmpty()) {
+                return nameOf(root.resolve(name));
+            }
+        }
+        return Optional.empty();
+    }
+
     private void requireNotDeclared() throws IOException {
         if (settings.tables.isPresent()) {
             for (Map.Entry<String, String> entry : reserved.byName().entrySet()) {

@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.host.OpenLayouts;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.spi.BackupSource;
@@ -131,11 +132,13 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             close();
             throw e;
         }
+        OpenLayouts.OF_PROCESS.add(data);
     }
 
     /** Lets another process use the tables while this one goes on. The end of the process does the same. */
     @Override
     public void close() throws IOException {
+        OpenLayouts.OF_PROCESS.remove(data);
         if (lock.isPresent()) {
             lock.get().close();
         }

@@ -1,18 +1,17 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.file.internal.FileTree;
-import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The entries of the data directory that are never tables. A restore would replace what they hold. Safe for use by many threads. */
 final class ReservedDirectories {
-
-    private static final Log LOG = Log.of("outrigger.backup");
 
     private final Path root;
     private final Path realRoot;
@@ -47,15 +46,7 @@ final class ReservedDirectories {
     private void resolve(Path directory, String content, Map<String, String> found) throws IOException {
         String reason = "it holds " + content;
         Path real = realPath(directory);
-        if (realRoot.startsWith(real)) {
-            LOG.warn(
-                    "{} is for {}, and contains the tables. Use no location within {}: it counts as a table",
-                    directory,
-                    content,
-                    root);
-        }
-        addFirstName(root, directory.normalize(), reason, found);
-        addFirstName(realRoot, real, reason, found);
+        entriesAround(directory).forEach(name -> found.put(name, reason));
         for (Path entry : FileTree.list(root)) {
             if (Files.isSymbolicLink(entry) && real.startsWith(realPath(entry))) {
                 found.put(String.valueOf(entry.getFileName()), reason);
@@ -63,10 +54,16 @@ final class ReservedDirectories {
         }
     }
 
-    private static void addFirstName(Path parent, Path directory, String reason, Map<String, String> found) {
-        if (directory.startsWith(parent) && !directory.equals(parent)) {
-            found.put(directory.getName(parent.getNameCount()).toString(), reason);
-        }
+    /** Returns the entry that contains a directory by its path, and the one that does by its real path. */
+    List<String> entriesAround(Path directory) {
+        return Stream.concat(firstName(root, directory.normalize()), firstName(realRoot, realPath(directory)))
+                .toList();
+    }
+
+    private static Stream<String> firstName(Path parent, Path directory) {
+        return directory.startsWith(parent) && !directory.equals(parent)
+                ? Stream.of(directory.getName(parent.getNameCount()).toString())
+                : Stream.empty();
     }
 
     /** Resolves the links in the part of a path that exists. */

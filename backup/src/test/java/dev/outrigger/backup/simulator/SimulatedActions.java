@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** What nodes do in a history. Used by one thread. */
 final class SimulatedActions {
 
-    private static final String LOCATION = "memory";
+    private static final String LOCATION = "s3://memory";
 
     /** A shard of table {@code t1} in backup {@code t2-b1} could have the name of one of table {@code t1-t2} in backup {@code b1}. */
     private static final List<TableName> TABLES =

@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.host;
 
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,12 +12,9 @@ import java.util.Optional;
 /** Where the tables of a host are on its disks, as far as the library knows it. Texts are for clients. Safe for use by many threads. */
 public interface TableLayout {
 
-    /** The layout of a host that implements the SPI itself. */
-    TableLayout UNKNOWN = new TableLayout() {};
-
     /** Returns the layout of a source or a target. */
     static TableLayout of(Object host) {
-        return host instanceof TableLayoutOwner owner ? owner.layout : UNKNOWN;
+        return host instanceof TableLayoutOwner owner ? owner.layout : OpenLayouts.OF_PROCESS;
     }
 
     /**
@@ -25,6 +24,16 @@ public interface TableLayout {
      * @throws IllegalArgumentException if the host has declared a table that contains the directory
      */
     default void reserve(String content, Path directory) throws IOException {}
+
+    /** Returns the table that contains a location. That can be, since a root may contain the tables. The table may not exist yet. */
+    default Optional<TableName> tableAround(Location location) throws IOException {
+        return location instanceof FileLocation file ? tableAround(Path.of(file.path())) : Optional.empty();
+    }
+
+    /** Does the same for a directory. */
+    default Optional<TableName> tableAround(Path directory) throws IOException {
+        return Optional.empty();
+    }
 
     /** Says why a directory of this name is no table. Earlier versions may have backed it up as one. */
     default Optional<String> whyNoTable(TableName table) throws IOException {

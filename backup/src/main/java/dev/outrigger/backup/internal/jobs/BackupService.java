@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -58,6 +59,7 @@ public final class BackupService {
             throws IOException, RejectedRequestException {
         BackupId unused;
         try (ObjectStore store = storeAccess.open(location)) {
+            requireOutsideTables(location);
             storeAccess.capabilities(location, store);
             if (isSubmitted(id, location)) {
                 throw conflict(id, "that is not being written");
@@ -98,6 +100,16 @@ public final class BackupService {
 
     private Task enqueue(byte[] request) {
         return queue.enqueue(TaskRequest.of(BackupTask.TYPE, new String(request, UTF_8)));
+    }
+
+    private void requireOutsideTables(Location location) throws IOException, RejectedRequestException {
+        Optional<TableName> table = TableLayout.of(context.source()).tableAround(location);
+        if (table.isPresent()) {
+            throw new RejectedRequestException(
+                    Reason.CONFLICT,
+                    "location: '" + location + "' is within table " + table.get()
+                            + ", which a restore would replace (expected: one outside the tables, or a root of its own)");
+        }
     }
 
     private void requireTables(List<TableName> requested) throws RejectedRequestException {

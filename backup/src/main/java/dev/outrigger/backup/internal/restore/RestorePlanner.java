@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.transfer.RestoreContext;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -174,6 +175,7 @@ public final class RestorePlanner {
     private List<PlannedTable> targets(RestoreRequest request, List<ManifestTable> sources) throws Exception {
         Set<TableName> busy = tablesBeingRestored();
         Set<TableName> taken = new HashSet<>();
+        Optional<TableName> withBackup = layout.tableAround(Location.parse(request.location()));
         List<PlannedTable> tables = new ArrayList<>();
         for (ManifestTable source : sources) {
             TableName target = request.renamed().getOrDefault(source.name(), source.name());
@@ -188,7 +190,10 @@ public final class RestorePlanner {
             }
             Set<Integer> shards =
                     source.shards().stream().map(ManifestShard::id).collect(Collectors.toSet());
-            Optional<String> noTable = target.equals(source.name()) ? layout.whyNoTable(target) : Optional.empty();
+            Optional<String> noTable = withBackup.filter(target::equals).map(table -> "it holds this backup");
+            if (noTable.isEmpty() && target.equals(source.name())) {
+                noTable = layout.whyNoTable(target);
+            }
             TableState state = noTable.isPresent() ? TableState.SKIPPED : state(request.mode(), target);
             if (state == TableState.STAGING) {
                 requireRestorable(target);

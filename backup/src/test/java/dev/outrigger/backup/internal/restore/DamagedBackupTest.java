@@ -75,7 +75,7 @@ class DamagedBackupTest {
     private Set<TableName> run(ManifestSigner signer, TableName... tables) throws Exception {
         RestoreContext context = RestoreFixture.context(fixture.tables, fixture.plans, signer, 1);
         RestoreRequest request =
-                new RestoreRequest(RestoreFixture.ID, "memory", List.of(tables), RestoreMode.OVERWRITE, Map.of());
+                new RestoreRequest(RestoreFixture.ID, "s3://memory", List.of(tables), RestoreMode.OVERWRITE, Map.of());
         try {
             RestorePlan plan = new RestorePlanner(context, sharedStore, (table, shard) -> true)
                     .plan(RestoreFixture.RESTORE, request, DryRun.METADATA);
@@ -286,7 +286,7 @@ class DamagedBackupTest {
                     manifest.token(),
                     manifest.status(),
                     manifest.capabilities(),
-                    "memory",
+                    "s3://memory",
                     List.of(ManifestTable.completed(
                             RestoreFixture.ORDERS, orders.metadata().orElseThrow(), shards)));
             byte[] archive = content(right.file().name());

@@ -81,7 +81,7 @@ public final class RestoreFixture {
                 InstantSource.system(),
                 Seeds.newRandom());
         BackupRequest request = new BackupRequest(
-                ID, "memory", List.of(), "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
+                ID, "s3://memory", List.of(), "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         StoreCapabilities capabilities = new StoreCapabilities(true, true);
         new BackupAttempt(context, Optional.empty(), request, place, capabilities, "job-1", new RecordingControl())
                 .run();
@@ -102,7 +102,7 @@ public final class RestoreFixture {
     }
 
     public static RestoreRequest request(RestoreMode mode) {
-        return new RestoreRequest(ID, "memory", List.of(), mode, Map.of());
+        return new RestoreRequest(ID, "s3://memory", List.of(), mode, Map.of());
     }
 
     /** Runs one process. It continues an existing plan, or creates one. */

@@ -58,7 +58,7 @@ class RestorePlannerTest {
         Map<TableName, TableName> names = new HashMap<>();
         renamed.forEach((from, to) -> names.put(new TableName(from), new TableName(to)));
         List<TableName> asked = Stream.of(tables).map(TableName::new).toList();
-        return new RestoreRequest(RestoreFixture.ID, "memory", asked, mode, names);
+        return new RestoreRequest(RestoreFixture.ID, "s3://memory", asked, mode, names);
     }
 
     private static RestoreRequest overwrite() {
@@ -159,7 +159,7 @@ class RestorePlannerTest {
     @Test
     void aMissingBackupIsNotFound() throws Exception {
         RestoreRequest absent =
-                new RestoreRequest(new BackupId("b2"), "memory", List.of(), RestoreMode.OVERWRITE, Map.of());
+                new RestoreRequest(new BackupId("b2"), "s3://memory", List.of(), RestoreMode.OVERWRITE, Map.of());
         assertRefused(absent, Reason.NOT_FOUND, "backup_id: 'b2' (expected: a backup that is there)");
         edit("\"status\":\"completed\",\"storage\"", "\"status\":\"deleting\",\"storage\"");
         assertRefused(overwrite(), Reason.NOT_FOUND, "backup_id: 'b1' (expected: a backup that is there)");

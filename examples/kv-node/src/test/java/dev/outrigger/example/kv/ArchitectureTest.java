@@ -65,7 +65,7 @@ class ArchitectureTest {
             backup.spi: backup backup.location backup.peer backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.manifest backup.internal.restore backup.internal.transfer \
                 backup.internal.host backup.store
-            backup.store: backup backup.internal.cluster backup.internal.create backup.internal.jobs backup.internal.maintenance \
+            backup.store: backup backup.internal.cluster backup.internal.create backup.internal.host backup.internal.jobs backup.internal.maintenance \
                 backup.internal.manifest backup.internal.restore backup.internal.transfer backup.spi
             cluster: backup backup.peer backup.internal.cluster backup.internal.restore backup.spi cluster.internal netty ops ops.cluster ops.health
             cluster.internal: cluster netty ops.cluster ops.health

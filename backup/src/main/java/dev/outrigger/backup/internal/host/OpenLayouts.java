@@ -1,0 +1,55 @@
+package dev.outrigger.backup.internal.host;
+
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+/**
+ * The layout of a host that implements the SPI itself. It may wrap a {@link TableLayoutOwner}, which must not take the backups for a table
+ * either. So questions about paths go to all that are open in this process; each cares only for its own directory. Safe for use by many threads.
+ */
+public final class OpenLayouts implements TableLayout {
+
+    /** Static, since nothing leads from a wrapper to what it wraps. */
+    public static final OpenLayouts OF_PROCESS = new OpenLayouts();
+
+    /** Weak, since a host need not close them. Guarded by this. */
+    private final Set<TableLayout> layouts = Collections.newSetFromMap(new WeakHashMap<>());
+
+    private OpenLayouts() {}
+
+    public synchronized void add(TableLayout layout) {
+        layouts.add(layout);
+    }
+
+    public synchronized void remove(TableLayout layout) {
+        layouts.remove(layout);
+    }
+
+    private synchronized List<TableLayout> all() {
+        return List.copyOf(layouts);
+    }
+
+    @Override
+    public void reserve(String content, Path directory) throws IOException {
+        for (TableLayout layout : all()) {
+            layout.reserve(content, directory);
+        }
+    }
+
+    @Override
+    public Optional<TableName> tableAround(Path directory) throws IOException {
+        for (TableLayout layout : all()) {
+            Optional<TableName> table = layout.tableAround(directory);
+            if (table.isPresent()) {
+                return table;
+            }
+        }
+        return Optional.empty();
+    }
+}
