@@ -9,12 +9,10 @@ import dev.outrigger.metrics.internal.JmxReader;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import javax.management.MBeanServer;
@@ -34,16 +32,24 @@ import javax.management.ObjectName;
  *   <li>The name is the domain and the attribute in snake case: {@code kafka.server} and {@code OneMinuteRate} give
  *       {@code kafka_server_one_minute_rate}. JMX does not say what is a counter, so the type is unknown.
  *   <li>The key properties are the labels, sorted by name: {@code {name="BytesInPerSec",type="BrokerTopicMetrics"}}. What a name may not have
- *       becomes an underscore. Of MBeans whose names become the same, only the first is served; the others are logged and counted as errors.
+ *       becomes an underscore.
  *   <li>Each number in composite data adds the names of its keys: {@code java_lang_heap_memory_usage_used}.
- *   <li>Each row of tabular data adds its index as labels, and each column its name.
- *   <li>{@code true} is 1 and {@code false} is 0. Text, arrays, {@code null} and numbers that are not a number are left out.
+ *   <li>Each row of tabular data adds its index as labels, and each column its name. If all columns are the index, those with numbers are values.
+ *   <li>A map is a table with the index {@code key} and the column {@code value}. An array or a collection adds the label {@code index}.
+ *   <li>Each level has its own labels: a map in a map gives {@code key} and {@code key_2}. An index that is called like a key property gets
+ *       the prefix {@code row_}. The second of two attributes or key properties whose names become the same gets the suffix {@code _2}.
+ *   <li>Any {@link Number} counts, also in an {@code Optional}; {@code true} is 1 and {@code false} is 0. Text, dates, {@code byte[]}, other
+ *       objects, {@code null} and NaN are not numbers. The ids of the JVM's threads and the lists of its flight recorder are not read.
  * </ul>
+ *
+ * <p>Every other number is served, or its loss is logged and counted as an error: that of a getter or a value that throws, the second of two with
+ * the same name and labels, all of an MBean whose name becomes that of another, and what an attribute has beyond 32 levels or 100,000 rows,
+ * elements and items. A getter that throws {@link UnsupportedOperationException} has no number, and is no error.
  *
  * <p>Each MBean is asked once for all its attributes, on a thread of its own named {@code outrigger-jmx}, which ends with the scrape. An
  * MBean that throws, or does not answer within a second, loses only its own numbers and is counted; one that hangs is not asked again
- * before it has answered. Attributes that an MBean gains later appear after four scrapes at the latest, and so does a new MBean if another one
- * was removed since the scrape before.
+ * before it has answered. Attributes that an MBean gains later appear after four scrapes at the latest, and so does a new MBean if one that
+ * matches no pattern was removed since the scrape before.
  */
 public final class JmxSource implements MetricsSource {
 
@@ -52,9 +58,6 @@ public final class JmxSource implements MetricsSource {
 
     private final MBeanServer server;
     private final List<ObjectName> patterns;
-
-    /** Most MBeans have the same attributes as others, and share what is remembered of them. */
-    private final Map<JmxBean.Family, JmxBean.Family> families = new HashMap<>();
 
     /** All MBeans of the last scrape, and those of them that are read. A source is called by one thread at a time. */
     private Map<ObjectName, JmxBean> known = Map.of();
@@ -111,31 +114,16 @@ public final class JmxSource implements MetricsSource {
     public List<MetricFamily> collect() throws InterruptedException {
         List<JmxBean> present = presentBeans();
         JmxFamilies families = new JmxFamilies();
-        List<MetricFamily> failed = new ArrayList<>(duplicates);
-        for (JmxReader.Result result : JmxReader.read(server, present)) {
-            addTo(families, result)
-                    .ifPresent(cause ->
-                            failed.add(new FailedFamily(result.bean().name().toString(), cause)));
-        }
+        JmxReader.read(server, present).forEach(families::add);
         List<MetricFamily> all = families.toList();
-        all.addAll(failed);
+        all.addAll(duplicates);
         return all;
-    }
-
-    /** Returns why numbers of the MBean are missing, if they are. */
-    private static Optional<Throwable> addTo(JmxFamilies families, JmxReader.Result result) {
-        try {
-            result.bean().addTo(families, result.attributes());
-            return result.failure();
-        } catch (RuntimeException e) {
-            return Optional.of(e); // An MBean can return what JMX forbids, such as null for the list of its attributes.
-        }
     }
 
     /** The MBeans that match now, each with what is remembered of it; those that are gone are forgotten. */
     private List<JmxBean> presentBeans() {
         int count = server.getMBeanCount();
-        if (count == mbeanCount && scrapesLeft-- > 0) {
+        if (count == mbeanCount && scrapesLeft-- > 0 && known.keySet().stream().allMatch(server::isRegistered)) {
             return beans;
         }
         mbeanCount = count;
@@ -143,7 +131,7 @@ public final class JmxSource implements MetricsSource {
         Set<ObjectName> names = names();
         if (!names.equals(known.keySet())) {
             Map<ObjectName, JmxBean> present = new TreeMap<>();
-            names.forEach(name -> present.put(name, known.getOrDefault(name, new JmxBean(name, families))));
+            names.forEach(name -> present.put(name, known.containsKey(name) ? known.get(name) : new JmxBean(name)));
             known = present;
             separateDuplicates(present.values());
         }

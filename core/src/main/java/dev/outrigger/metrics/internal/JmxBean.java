@@ -1,30 +1,28 @@
 package dev.outrigger.metrics.internal;
 
-import static java.util.stream.Collectors.toSet;
-
-import dev.outrigger.metrics.Labels;
+import dev.outrigger.metrics.internal.JmxFamilies.Sample;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import javax.management.Attribute;
-import javax.management.AttributeList;
+import javax.management.AttributeNotFoundException;
+import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.JMX;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
-import javax.management.openmbean.CompositeData;
-import javax.management.openmbean.TabularData;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What is remembered of one MBean from scrape to scrape: its labels, and which attributes may hold numbers.
+ * Reads one MBean, and remembers from scrape to scrape which of its attributes may hold numbers.
  *
- * <p>Read on the thread of a {@link JmxReader}; everything else happens on the thread that collects.
+ * <p>Only {@link #read} runs code of the host. One call of it must happen before the next; the other methods are for any thread. Two
+ * instances share nothing.
  */
 public final class JmxBean {
 
@@ -34,77 +32,45 @@ public final class JmxBean {
     /** An MBean that declares its attributes as fixed can only be replaced by another one of the same name. */
     private static final int SCRAPES_UNTIL_REFRESH_OF_FIXED = 64;
 
-    /** Types whose values are, or may be, numbers. Others are not read at all: they may be large, and cost the host. */
-    private static final Set<String> NUMERIC = Set.of(
-            "byte",
-            "short",
-            "int",
-            "long",
-            "float",
-            "double",
-            "boolean",
-            "java.lang.Byte",
-            "java.lang.Short",
-            "java.lang.Integer",
-            "java.lang.Long",
-            "java.lang.Float",
-            "java.lang.Double",
-            "java.lang.Boolean",
-            "java.lang.Number",
-            "java.lang.Object",
-            "java.math.BigInteger",
-            "java.math.BigDecimal",
-            "java.util.concurrent.atomic.AtomicInteger",
-            "java.util.concurrent.atomic.AtomicLong",
-            "javax.management.openmbean.CompositeData",
-            "javax.management.openmbean.TabularData");
+    /** Set by {@link JmxReader} while the MBean is being read; it stays set while it hangs. */
+    volatile boolean busy;
 
     private final ObjectName name;
-    private final String domain;
-    private final Map<String, String> keys = new TreeMap<>();
-    private final Labels labels;
-    private final String identity;
+    private final JmxNames names;
+    private volatile Kind kind;
 
-    /** The families of the numbers, in the order in which the MBean returned them first. */
-    private final List<Family> families = new ArrayList<>();
-
-    /** The families of all MBeans, which share equal ones. */
-    private final Map<Family, Family> shared;
-
-    /** The position in {@link #families} of the next number, if the MBean returns the same numbers as before. */
-    private int nextFamily;
-
-    /** The labels of the rows of tables in this scrape and in the one before. Rows come and go. */
-    private Map<List<?>, Labels> rowLabels = new HashMap<>();
-
-    private Map<List<?>, Labels> earlierRowLabels = Map.of();
+    /** The attributes that may hold numbers. */
     private String[] attributes = {};
+
+    /** Those that are asked for in one call. The others threw: that call would hide why, and run their getters a second time. */
+    private String[] together = {};
+
     private int scrapesLeft;
 
-    /** Set while the MBean is being read; it stays set while it hangs. */
-    private volatile boolean busy;
-
-    /**
-     * Creates the memory of an MBean that was not read yet.
-     *
-     * @param shared the families of all MBeans of a source, to which this one adds its own
-     */
-    public JmxBean(ObjectName name, Map<Family, Family> shared) {
+    /** Creates the memory of an MBean that was not read yet. */
+    public JmxBean(ObjectName name) {
         this.name = name;
-        this.shared = shared;
-        this.domain = MetricNames.sanitize(name.getDomain());
-        name.getKeyPropertyList().forEach((key, value) -> keys.put(MetricNames.label(key), unquoted(value)));
-        this.labels = labels(keys);
-        this.identity = domain + labels;
+        this.names = new JmxNames(name);
+        this.kind = new Kind(name.getDomain(), name.getKeyProperty("type"), null);
     }
 
-    private static String unquoted(String value) {
-        return value.startsWith("\"") ? ObjectName.unquote(value) : value;
+    /** What came of reading an MBean. Immutable, and without its values. */
+    public static final class Numbers {
+
+        final ObjectName bean;
+        final List<Sample> samples;
+
+        /** What is left out and why, named after the MBean or after it and an attribute. */
+        final List<FailedFamily> losses;
+
+        Numbers(ObjectName bean, List<Sample> samples, List<FailedFamily> losses) {
+            this.bean = bean;
+            this.samples = samples;
+            this.losses = losses;
+        }
     }
 
-    private static Labels labels(Map<String, String> all) {
-        return Labels.of(List.copyOf(all.keySet()), List.copyOf(all.values()));
-    }
+    private record Kind(String domain, @Nullable String type, @Nullable String className) {}
 
     public ObjectName name() {
         return name;
@@ -112,128 +78,120 @@ public final class JmxBean {
 
     /** What all series of this MBean begin with; two MBeans must not have the same, or one would repeat the other's series. */
     public String identity() {
-        return identity;
+        return names.identity();
     }
 
-    boolean isBusy() {
-        return busy;
+    /** Returns a value that is equal for MBeans that probably share a lock. It changes when the first read finds the class. */
+    public Object kind() {
+        return kind;
     }
 
-    /** Asks the MBean once for all attributes that may hold numbers. Those that throw are missing. */
-    AttributeList read(MBeanServer server) throws JMException {
-        busy = true;
+    /** Returns the result for an MBean that gave no numbers at all. */
+    public Numbers failed(Throwable cause) {
+        return new Numbers(name, List.of(), List.of(new FailedFamily(name.toString(), cause)));
+    }
+
+    /** Reads and converts all attributes that may hold numbers. Takes as long as the MBean does, and does not throw. */
+    public Numbers read(MBeanServer server) {
         try {
-            if (scrapesLeft-- <= 0) {
-                refresh(server.getMBeanInfo(name));
-            }
-            return attributes.length == 0 ? new AttributeList() : server.getAttributes(name, attributes);
-        } finally {
-            busy = false;
+            return readAttributes(server);
+        } catch (InstanceNotFoundException e) {
+            scrapesLeft = 0;
+            return new Numbers(name, List.of(), List.of()); // It was unregistered a moment ago.
+        } catch (Throwable e) { // An MBean is anybody's code, and any error of it is to cost its own numbers only.
+            return failed(e);
         }
     }
 
-    private void refresh(MBeanInfo info) {
-        List<String> numeric = new ArrayList<>();
+    private Numbers readAttributes(MBeanServer server) throws JMException {
+        boolean refreshed = scrapesLeft-- <= 0;
+        if (refreshed) {
+            refresh(server);
+        }
+        List<Attribute> values = new ArrayList<>(attributes.length);
+        Throwable fault = readTogether(server, values);
+        JmxValues numbers = new JmxValues(name, names);
+        for (String attribute : missing(values)) {
+            try {
+                values.add(new Attribute(attribute, server.getAttribute(name, attribute)));
+            } catch (InstanceNotFoundException e) {
+                throw e;
+            } catch (JMException | RuntimeException e) {
+                List<String> others = new ArrayList<>(Arrays.asList(together));
+                if (others.remove(attribute) && e instanceof AttributeNotFoundException && !refreshed) {
+                    scrapesLeft = 0; // It has other attributes by now.
+                    return readAttributes(server);
+                }
+                together = others.toArray(new String[0]);
+                // This is how an MBean says that it has no such number, as the memory pools of the JDK do for thresholds.
+                if (!(e.getCause() instanceof UnsupportedOperationException)) {
+                    numbers.lose(attribute, e);
+                }
+            }
+        }
+        if (fault != null && values.stream().allMatch(value -> value.getValue() == null)) {
+            return failed(fault);
+        }
+        values.forEach(numbers::add);
+        return numbers.end();
+    }
+
+    private void refresh(MBeanServer server) throws JMException {
+        MBeanInfo info = server.getMBeanInfo(name);
+        kind = new Kind(kind.domain, kind.type, info.getClassName());
+        ClassLoader loader = server.getClassLoaderFor(name);
+        Set<String> numeric = new LinkedHashSet<>();
         for (MBeanAttributeInfo attribute : info.getAttributes()) {
-            if (attribute.isReadable() && NUMERIC.contains(attribute.getType())) {
+            if (attribute != null && isWanted(attribute) && JmxValues.mayHoldNumbers(attribute.getType(), loader)) {
                 numeric.add(attribute.getName());
             }
         }
         attributes = numeric.toArray(new String[0]);
+        together = attributes;
         boolean fixed = "true".equals(info.getDescriptor().getFieldValue(JMX.IMMUTABLE_INFO_FIELD));
         scrapesLeft = (fixed ? SCRAPES_UNTIL_REFRESH_OF_FIXED : SCRAPES_UNTIL_REFRESH) - 1;
     }
 
-    /** Adds the numbers among the values that were read. */
-    public void addTo(JmxFamilies all, AttributeList values) {
-        nextFamily = 0;
-        earlierRowLabels = rowLabels;
-        rowLabels = new HashMap<>();
-        for (Object value : values) {
-            Attribute attribute = (Attribute) value;
-            addValue(all, attribute.getName(), labels, attribute.getValue());
-        }
+    /** The ids of threads measure nothing. Nor do the lists of the flight recorder, and to read them starts it. */
+    private boolean isWanted(MBeanAttributeInfo attribute) {
+        return attribute.isReadable()
+                && attribute.getName() != null
+                && !kind.domain.equals("jdk.management.jfr")
+                && !(kind.domain.equals("java.lang") && attribute.getName().equals("AllThreadIds"));
     }
 
-    /**
-     * Adds one value, or those inside it.
-     *
-     * @param path the attribute's name, and below it the keys of composite data, with a dot between
-     */
-    private void addValue(JmxFamilies families, String path, Labels series, Object value) {
-        if (value instanceof Number number) {
-            add(families, path, series, number.doubleValue());
-        } else if (value instanceof Boolean holds) {
-            add(families, path, series, holds ? 1.0 : 0.0);
-        } else if (value instanceof CompositeData composite) {
-            for (String key : composite.getCompositeType().keySet()) {
-                addValue(families, path + '.' + key, series, composite.get(key));
-            }
-        } else if (value instanceof TabularData table) {
-            addRows(families, path, table);
+    /** Adds the attributes that one call returns. Returns what was wrong with the call, if anything. */
+    private @Nullable Throwable readTogether(MBeanServer server, List<Attribute> values) throws InstanceNotFoundException {
+        if (together.length == 0) {
+            return null;
         }
-    }
-
-    private void addRows(JmxFamilies families, String path, TabularData table) {
-        List<String> index = table.getTabularType().getIndexNames();
-        for (Object row : table.values()) {
-            CompositeData columns = (CompositeData) row;
-            List<?> cells = Arrays.asList(columns.getAll(index.toArray(new String[0])));
-            Labels known = earlierRowLabels.get(cells);
-            Labels series = known == null ? rowLabels(index, cells) : known;
-            rowLabels.put(cells, series);
-            for (String column : columns.getCompositeType().keySet()) {
-                if (!index.contains(column)) {
-                    addValue(families, path + '.' + column, series, columns.get(column));
+        try {
+            List<?> all = server.getAttributes(name, together.clone());
+            for (Object each : all == null ? List.of() : all) {
+                if (each instanceof Attribute attribute) {
+                    values.add(attribute);
                 }
             }
+            return all != null && all.size() == values.size()
+                    ? null
+                    : new IllegalStateException("getAttributes: null or other objects (expected: a list of Attribute)");
+        } catch (InstanceNotFoundException e) {
+            throw e;
+        } catch (JMException | RuntimeException e) {
+            return e;
         }
     }
 
-    private Labels rowLabels(List<String> index, List<?> cells) {
-        Map<String, String> all = new TreeMap<>(keys);
-        for (int i = 0; i < index.size(); i++) {
-            String label = MetricNames.label(index.get(i));
-            all.put(keys.containsKey(label) ? "row_" + label : label, String.valueOf(cells.get(i)));
+    private List<String> missing(List<Attribute> values) {
+        boolean complete = values.size() == attributes.length;
+        for (int i = 0; complete && i < attributes.length; i++) {
+            complete = attributes[i].equals(values.get(i).getName());
         }
-        return labels(all);
-    }
-
-    private void add(JmxFamilies all, String path, Labels series, double value) {
-        Family family = family(path);
-        all.add(family.name, family.help, series, value);
-    }
-
-    private Family family(String path) {
-        for (int i = 0; i < families.size(); i++) {
-            Family family = families.get(nextFamily);
-            nextFamily = (nextFamily + 1) % families.size();
-            if (family.path.equals(path)) {
-                return family;
-            }
+        if (complete) {
+            return List.of();
         }
-        Family added = new Family(path, familyName(path), name.getDomain() + " " + path);
-        Family known = shared.computeIfAbsent(added, itself -> itself);
-        families.add(known);
-        nextFamily = 0;
-        return known;
+        Set<String> present = new HashSet<>();
+        values.forEach(value -> present.add(value.getName()));
+        return Arrays.stream(attributes).filter(each -> !present.contains(each)).toList();
     }
-
-    /** Two attributes of one MBean never get the same name: {@code LagMax} gives {@code lag_max}, and {@code lag-max} beside it {@code lag_max_2}. */
-    private String familyName(String path) {
-        String name = domain + "_" + MetricNames.snakeCase(path);
-        Set<String> taken = families.stream().map(Family::name).collect(toSet());
-        while (taken.contains(name)) {
-            name += "_2";
-        }
-        return name;
-    }
-
-    /**
-     * What an attribute is called as a metric.
-     *
-     * @param path the name of the attribute, and below it the keys of composite data
-     * @param help the domain and the attribute as JMX calls them
-     */
-    public record Family(String path, String name, String help) {}
 }

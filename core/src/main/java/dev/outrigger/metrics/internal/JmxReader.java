@@ -1,13 +1,11 @@
 package dev.outrigger.metrics.internal;
 
+import dev.outrigger.metrics.internal.JmxBean.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.management.AttributeList;
-import javax.management.InstanceNotFoundException;
 import javax.management.MBeanServer;
 
 /**
@@ -24,7 +22,7 @@ public final class JmxReader {
     private final Thread thread;
 
     /** One result for each MBean before {@link #current}. This and all below is guarded by this object. */
-    private final Result[] results;
+    private final Numbers[] results;
 
     private int current;
     private long startedNanos = System.nanoTime();
@@ -33,31 +31,19 @@ public final class JmxReader {
     private JmxReader(MBeanServer server, List<JmxBean> beans) {
         this.server = server;
         this.beans = beans;
-        this.results = new Result[beans.size()];
+        this.results = new Numbers[beans.size()];
         this.thread = new Thread(this::run, "outrigger-jmx");
         thread.setDaemon(true);
     }
 
-    /**
-     * What came of reading one MBean.
-     *
-     * @param attributes those that could be read; none if the MBean failed
-     */
-    public record Result(JmxBean bean, AttributeList attributes, Optional<Throwable> failure) {
-
-        static Result failed(JmxBean bean, Throwable failure) {
-            return new Result(bean, new AttributeList(), Optional.of(failure));
-        }
-    }
-
     /** Reads all MBeans. Takes as long as they do, and a second for each that hangs and did not hang before. */
-    public static List<Result> read(MBeanServer server, List<JmxBean> beans) throws InterruptedException {
-        List<Result> all = new ArrayList<>(beans.size());
+    public static List<Numbers> read(MBeanServer server, List<JmxBean> beans) throws InterruptedException {
+        List<Numbers> all = new ArrayList<>(beans.size());
         while (all.size() < beans.size()) {
             List<JmxBean> rest = beans.subList(all.size(), beans.size());
             JmxReader reader = new JmxReader(server, rest);
             reader.thread.start();
-            List<Result> read = reader.awaitResults();
+            List<Numbers> read = reader.awaitResults();
             all.addAll(read);
             if (read.size() < rest.size()) {
                 all.add(hung(rest.get(read.size())));
@@ -66,12 +52,12 @@ public final class JmxReader {
         return all;
     }
 
-    private static Result hung(JmxBean bean) {
-        return Result.failed(bean, new TimeoutException("no answer within 1 s"));
+    private static Numbers hung(JmxBean bean) {
+        return bean.failed(new TimeoutException("no answer within 1 s"));
     }
 
     /** Waits until all MBeans are read, or one hangs, and returns the results of those before it. */
-    private List<Result> awaitResults() throws InterruptedException {
+    private List<Numbers> awaitResults() throws InterruptedException {
         do {
             thread.join(POLL_MILLIS);
         } while (thread.isAlive() && !abandonIfStuck());
@@ -94,7 +80,7 @@ public final class JmxReader {
     }
 
     /** Returns whether this thread is to go on. */
-    private synchronized boolean record(Result result) {
+    private synchronized boolean record(Numbers result) {
         if (!abandoned) {
             results[current++] = result;
             startedNanos = System.nanoTime();
@@ -102,16 +88,13 @@ public final class JmxReader {
         return !abandoned;
     }
 
-    private Result readOne(JmxBean bean) {
-        if (bean.isBusy()) {
+    private Numbers readOne(JmxBean bean) {
+        if (bean.busy) {
             return hung(bean);
         }
-        try {
-            return new Result(bean, bean.read(server), Optional.empty());
-        } catch (InstanceNotFoundException e) {
-            return new Result(bean, new AttributeList(), Optional.empty()); // It was unregistered a moment ago.
-        } catch (Throwable e) { // An MBean is anybody's code, and any error of it is to cost its own numbers only.
-            return Result.failed(bean, e);
-        }
+        bean.busy = true;
+        Numbers numbers = bean.read(server);
+        bean.busy = false;
+        return numbers;
     }
 }

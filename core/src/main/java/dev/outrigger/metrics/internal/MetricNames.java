@@ -20,7 +20,8 @@ final class MetricNames {
 
     /** Returns a label name with at most one underscore at its start, since Prometheus reserves names with two. */
     static String label(String name) {
-        return sanitize(name).replaceFirst("^__+", "_");
+        String label = sanitize(name);
+        return label.startsWith("__") ? label.replaceFirst("^__+", "_") : label;
     }
 
     /** Returns a name in snake case: {@code GCTimePercent} gives {@code gc_time_percent}, {@code usage.used} {@code usage_used}. */
