@@ -2,19 +2,11 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.FailedFamily;
-import dev.outrigger.metrics.internal.JmxBean;
-import dev.outrigger.metrics.internal.JmxFamilies;
-import dev.outrigger.metrics.internal.JmxReader;
+import dev.outrigger.metrics.internal.JmxCalls;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import javax.management.MBeanServer;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
@@ -46,33 +38,20 @@ import javax.management.ObjectName;
  * the same name and labels, all of an MBean whose name becomes that of another, and what an attribute has beyond 32 levels or 100,000 rows,
  * elements and items. A getter that throws {@link UnsupportedOperationException} has no number, and is no error.
  *
- * <p>Each MBean is asked once for all its attributes, on a thread of its own named {@code outrigger-jmx}, which ends with the scrape. An
- * MBean that throws, or does not answer within a second, loses only its own numbers and is counted; one that hangs is not asked again
- * before it has answered. Attributes that an MBean gains later appear after four scrapes at the latest, and so does a new MBean if one that
+ * <p>Each MBean is asked once for all its attributes. One that throws, or does not answer within the timeout of the scrape, loses only its own
+ * numbers and is counted; it is not asked again before it has answered. While eight MBeans of one domain, type and class hang, no others of
+ * these are asked. Attributes that an MBean gains later appear after four scrapes at the latest, and so does a new MBean if one that
  * matches no pattern was removed since the scrape before.
  */
 public final class JmxSource implements MetricsSource {
 
-    /** To query the names of thousands of MBeans takes a quarter of a scrape. */
-    private static final int SCRAPES_UNTIL_QUERY = 4;
+    /** Half of Prometheus' default timeout, so that a source that wraps this one still returns in time. */
+    private static final Duration OWN_TIMEOUT = Duration.ofSeconds(5);
 
-    private final MBeanServer server;
-    private final List<ObjectName> patterns;
-
-    /** All MBeans of the last scrape, and those of them that are read. A source is called by one thread at a time. */
-    private Map<ObjectName, JmxBean> known = Map.of();
-
-    private List<JmxBean> beans = List.of();
-
-    /** One for each MBean that is not read, since it would repeat the series of another. */
-    private List<FailedFamily> duplicates = List.of();
-
-    private int mbeanCount;
-    private int scrapesLeft;
+    final JmxCalls calls;
 
     private JmxSource(MBeanServer server, List<ObjectName> patterns) {
-        this.server = server;
-        this.patterns = patterns;
+        this.calls = new JmxCalls(server, patterns);
     }
 
     /**
@@ -110,55 +89,9 @@ public final class JmxSource implements MetricsSource {
         return "jmx";
     }
 
+    /** Reads the MBeans on other threads, for at most five seconds. For a source that wraps this one: the sidecar does not call it. */
     @Override
     public List<MetricFamily> collect() throws InterruptedException {
-        List<JmxBean> present = presentBeans();
-        JmxFamilies families = new JmxFamilies();
-        JmxReader.read(server, present).forEach(families::add);
-        List<MetricFamily> all = families.toList();
-        all.addAll(duplicates);
-        return all;
-    }
-
-    /** The MBeans that match now, each with what is remembered of it; those that are gone are forgotten. */
-    private List<JmxBean> presentBeans() {
-        int count = server.getMBeanCount();
-        if (count == mbeanCount && scrapesLeft-- > 0 && known.keySet().stream().allMatch(server::isRegistered)) {
-            return beans;
-        }
-        mbeanCount = count;
-        scrapesLeft = SCRAPES_UNTIL_QUERY - 1;
-        Set<ObjectName> names = names();
-        if (!names.equals(known.keySet())) {
-            Map<ObjectName, JmxBean> present = new TreeMap<>();
-            names.forEach(name -> present.put(name, known.containsKey(name) ? known.get(name) : new JmxBean(name)));
-            known = present;
-            separateDuplicates(present.values());
-        }
-        return beans;
-    }
-
-    private void separateDuplicates(Collection<JmxBean> present) {
-        Map<String, JmxBean> first = new LinkedHashMap<>();
-        List<FailedFamily> others = new ArrayList<>();
-        for (JmxBean bean : present) {
-            JmxBean same = first.putIfAbsent(bean.identity(), bean);
-            if (same != null) {
-                String message =
-                        "its metrics would have the names and labels of '" + same.name() + "', which is served";
-                others.add(new FailedFamily(bean.name().toString(), new IllegalArgumentException(message)));
-            }
-        }
-        beans = List.copyOf(first.values());
-        duplicates = others;
-    }
-
-    private Set<ObjectName> names() {
-        if (patterns.size() == 1) {
-            return server.queryNames(patterns.get(0), null);
-        }
-        Set<ObjectName> names = new HashSet<>();
-        patterns.forEach(pattern -> names.addAll(server.queryNames(pattern, null)));
-        return names;
+        return calls.collectWithin(OWN_TIMEOUT);
     }
 }

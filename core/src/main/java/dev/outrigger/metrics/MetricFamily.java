@@ -12,7 +12,8 @@ import java.util.function.ToDoubleFunction;
  * A metric: its name, type, help text and samples.
  *
  * <p>The factory methods check their arguments at once. A host's own implementation is checked at each scrape: a family with an invalid
- * name is left out and counted as an error. Values are read while the scrape is written, not earlier.
+ * name is left out and counted as an error. Values are read once for each collection, up to a million samples. A family that
+ * throws or hangs costs only its own samples, and is not read again before it returns.
  */
 public interface MetricFamily {
 
@@ -36,18 +37,18 @@ public interface MetricFamily {
     /**
      * Returns a family whose samples the host writes.
      *
-     * @param samples called once for each rendering
+     * @param samples called once for each collection
      * @throws IllegalArgumentException if the name is invalid
      */
     static MetricFamily of(MetricType type, String name, String help, Supplier<? extends SampleCursor> samples) {
-        return new HostFamily(FamilyName.of(name, type), type, help, "", samples);
+        return new HostFamily(FamilyName.of(name, type), type, help, "", samples, samples.getClass());
     }
 
     /**
-     * Returns a family with one sample for each item of a list.
+     * Returns a family with one sample for each item of a list. An item whose value throws or hangs costs only its own sample.
      *
      * @param type a type with one value in each sample: gauge, counter, info or unknown
-     * @param items called once for each rendering; the list is read by index and may be the same each time
+     * @param items called once for each collection; the list is read by index and may be the same each time
      * @param labels returns the labels of an item; store them in the item, so that they are encoded once
      * @param value returns the value of an item
      * @throws IllegalArgumentException if the name is invalid, or a sample of the type has several lines

@@ -2,15 +2,17 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.metrics.internal.FamilyCalls;
 import dev.outrigger.metrics.internal.NamedSource;
+import dev.outrigger.metrics.internal.SourceCalls;
 import java.util.List;
 
 /**
  * Provides metric families.
  *
  * <p>Called on a scrape thread, once for all scrapes that wait at that moment, and never by two threads at the same time. If a source
- * throws, its families are missing from that scrape and the error is counted. If it hangs, scrapes fail with 503 until it returns; it is
- * not called again before that.
+ * throws, or does not return within the timeout of the scrape, its families are missing from that scrape and the error is counted. It is
+ * not called again before it returns. If a source or a family is slow, other threads go on with the next ones.
  */
 @FunctionalInterface
 public interface MetricsSource {
@@ -42,6 +44,18 @@ public interface MetricsSource {
     static MetricsSource named(String name, MetricsSource source) {
         requireNonNull(name, "name");
         requireNonNull(source, "source");
-        return new NamedSource(name, source);
+        return new NamedSource(name, source, callsOf(source));
+    }
+
+    /** The sources of this library are divided in ways of their own. A common supertype for that would be part of the API. */
+    private static SourceCalls<?> callsOf(MetricsSource source) {
+        if (source instanceof NamedSource named) {
+            return named.calls();
+        } else if (source instanceof JmxSource jmx) {
+            return jmx.calls;
+        } else if (source instanceof SimpleclientSource simpleclient) {
+            return simpleclient.calls;
+        }
+        return source instanceof PrometheusSource prometheus ? prometheus.calls : new FamilyCalls(source);
     }
 }

@@ -1,6 +1,7 @@
 package dev.outrigger.metrics;
 
 import dev.outrigger.metrics.internal.EncodedLabels;
+import dev.outrigger.metrics.internal.StoredFamily;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -25,7 +26,7 @@ record PrometheusFamily(
         List<? extends DataPointSnapshot> points,
         boolean created,
         Map<String, EncodedLabels> encodedLabels)
-        implements MetricFamily {
+        implements StoredFamily {
 
     @Override
     public String name() {

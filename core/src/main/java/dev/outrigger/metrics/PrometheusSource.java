@@ -2,18 +2,10 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.EncodedLabels;
+import dev.outrigger.metrics.internal.RegistryCalls;
 import io.prometheus.metrics.config.PrometheusProperties;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The metrics of a registry of Prometheus' client_java 1.x, and so of Micrometer's {@code PrometheusMeterRegistry}. The registry is
@@ -30,23 +22,31 @@ import java.util.stream.IntStream;
  *
  * <p>Keeps the text of the labels between scrapes: about 60 bytes for each series. A large scrape takes about a third less time with it.
  *
- * <p>A collector that throws loses only its own families, as far as the registry knows their names; the others are collected again.
+ * <p>A collector that throws or hangs loses only its own families, if the registry knows their names; the others are collected again. One without
+ * names costs the whole registry, unless that is from {@link #newRegistry()}.
  */
 public final class PrometheusSource implements MetricsSource {
 
-    private final PrometheusRegistry registry;
-    private final boolean created;
-    private final Map<String, EncodedLabels> encodedLabels = new ConcurrentHashMap<>(); // by family
+    final RegistryCalls calls;
 
     private PrometheusSource(PrometheusRegistry registry, boolean created) {
-        this.registry = registry;
-        this.created = created;
+        this.calls = new RegistryCalls(new PrometheusFamilies(registry, created), List.of());
     }
 
     /** Returns a source over a registry, such as {@code PrometheusRegistry.defaultRegistry}. */
     @SuppressWarnings("exports") // A host that has such a registry requires its module.
     public static PrometheusSource of(PrometheusRegistry registry) {
         return of(registry, PrometheusProperties.get().getExporterProperties().getIncludeCreatedTimestamps());
+    }
+
+    /**
+     * Returns an empty registry whose collectors this source calls one by one, so that each loses only its own families, even if it tells no
+     * names. Micrometer's collectors tell none up to version 1.16: pass the registry to the constructor of {@code PrometheusMeterRegistry}, or
+     * make it a bean of Spring Boot. For all other users it is a normal registry.
+     */
+    @SuppressWarnings("exports")
+    public static PrometheusRegistry newRegistry() {
+        return new ListingRegistry();
     }
 
     static PrometheusSource of(PrometheusRegistry registry, boolean created) {
@@ -60,46 +60,6 @@ public final class PrometheusSource implements MetricsSource {
 
     @Override
     public List<MetricFamily> collect() {
-        try {
-            List<MetricFamily> families = families(registry.scrape());
-            encodedLabels
-                    .keySet()
-                    .retainAll(families.stream().map(MetricFamily::name).collect(Collectors.toSet()));
-            return families;
-        } catch (Throwable e) { // A collector is anybody's code, and any error of it is to cost its own families only.
-            return new RegistryBisector(names -> families(registry.scrape(names)), List.of()).collect();
-        }
-    }
-
-    private List<MetricFamily> families(MetricSnapshots snapshots) {
-        List<MetricFamily> families = new ArrayList<>(snapshots.size());
-        int end;
-        for (int start = 0; start < snapshots.size(); start = end) {
-            end = start + 1;
-            while (end < snapshots.size() && isSameFamily(snapshots.get(start), snapshots.get(end))) {
-                end++;
-            }
-            families.add(new PrometheusFamily(
-                    snapshots.get(start), dataPoints(snapshots, start, end), created, encodedLabels));
-        }
-        return families;
-    }
-
-    /** Since client_java 1.5, several collectors can have the same name, if their labels differ. Snapshots are sorted by name. */
-    private static boolean isSameFamily(MetricSnapshot one, MetricSnapshot other) {
-        return one.getClass() == other.getClass()
-                && one.getMetadata()
-                        .getPrometheusName()
-                        .equals(other.getMetadata().getPrometheusName());
-    }
-
-    private static List<? extends DataPointSnapshot> dataPoints(MetricSnapshots snapshots, int start, int end) {
-        if (end == start + 1) {
-            return snapshots.get(start).getDataPoints();
-        }
-        return IntStream.range(start, end)
-                .mapToObj(snapshots::get)
-                .flatMap(snapshot -> snapshot.getDataPoints().stream())
-                .toList();
+        return calls.collectHere();
     }
 }

@@ -3,8 +3,8 @@ package dev.outrigger.metrics;
 /**
  * Iterates once over the samples of a family.
  *
- * <p>Each rendering has its own cursor. It may pause after any sample while its client is slow, so a cursor must not hold a lock or a
- * thread between calls. Called on scrape threads: by one at a time, but not always by the same one.
+ * <p>Each collection has its own cursor, which one scrape thread reads. It is not always read to its end, so it must not hold a lock between
+ * calls.
  */
 @FunctionalInterface
 public interface SampleCursor {

@@ -2,6 +2,7 @@ package dev.outrigger.metrics;
 
 import dev.outrigger.metrics.internal.FamilyName;
 import dev.outrigger.metrics.internal.PartedCursor;
+import dev.outrigger.metrics.internal.StoredFamily;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A family as simpleclient collected it. */
-record SimpleclientFamily(MetricFamilySamples collected) implements MetricFamily {
+record SimpleclientFamily(MetricFamilySamples collected) implements StoredFamily {
 
     @Override
     public String name() {

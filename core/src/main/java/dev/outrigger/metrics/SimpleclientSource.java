@@ -3,6 +3,7 @@ package dev.outrigger.metrics;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.metrics.internal.FailedFamily;
+import dev.outrigger.metrics.internal.RegistryCalls;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import io.prometheus.client.CollectorRegistry;
@@ -13,6 +14,7 @@ import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The metrics of a registry of Prometheus' simpleclient (0.16), which is collected once for each scrape.
@@ -23,9 +25,9 @@ import java.util.Map;
  *
  * <p>Collectors with the same name and type, such as several {@code DropwizardExports}, are served as one family.
  *
- * <p>If a collector throws, the registry is collected again in parts, by the names that its collectors described when they were
- * registered; only the families of that collector are lost. If the collector described no names, the whole registry is lost for that
- * scrape.
+ * <p>If a collector throws or hangs, the registry is collected again in parts, by the names that its collectors described when they were
+ * registered; only the families of that collector are lost. If the collector described no names, the whole registry is lost as long as
+ * it fails.
  */
 public final class SimpleclientSource implements MetricsSource {
 
@@ -35,10 +37,10 @@ public final class SimpleclientSource implements MetricsSource {
         return order != 0 ? order : one.type.compareTo(other.type);
     };
 
-    private final CollectorRegistry registry;
+    final RegistryCalls calls;
 
     private SimpleclientSource(CollectorRegistry registry) {
-        this.registry = registry;
+        this.calls = new RegistryCalls(new Registry(registry), List.of(SampleSuffix.values()));
     }
 
     /** Returns a source for a registry, such as {@code CollectorRegistry.defaultRegistry}. */
@@ -53,13 +55,19 @@ public final class SimpleclientSource implements MetricsSource {
 
     @Override
     public List<MetricFamily> collect() {
-        try {
+        return calls.collectHere();
+    }
+
+    private record Registry(CollectorRegistry registry) implements RegistryCalls.Registry {
+
+        @Override
+        public List<MetricFamily> collect() {
             return families(registry.metricFamilySamples());
-        } catch (Throwable e) { // A collector is foreign code: even an Error must only cost its own families.
-            return new RegistryBisector(
-                            names -> families(registry.filteredMetricFamilySamples(names::test)),
-                            List.of(SampleSuffix.values()))
-                    .collect();
+        }
+
+        @Override
+        public List<MetricFamily> collect(Predicate<String> names) {
+            return families(registry.filteredMetricFamilySamples(names::test));
         }
     }
 

@@ -23,6 +23,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JmxSourceTest {
@@ -54,20 +55,21 @@ class JmxSourceTest {
     }
 
     @Test
-    void anMBeanThatHangsLosesOnlyItsOwnNumbersAndIsNotAskedAgain() throws Exception {
+    @Tag("slow")
+    void inASourceThatWrapsItAnMBeanThatHangsLosesOnlyItsOwnNumbersToo() throws Exception {
         Hanging hanging = new Hanging();
         register("a:type=0", new Cache());
         register("a:type=1", hanging);
         register("a:type=2", new Cache());
-        JmxSource source = JmxSource.of(server, "a:*");
-        MetricsCollector collector = MetricsCollector.of("x", List.of(source));
+        MetricsSource wrapper = JmxSource.of(server, "a:*")::collect;
+        MetricsCollector collector = MetricsCollector.of("x", List.of(wrapper));
         for (int i = 0; i < 3; i++) {
             assertThat(render(collector))
                     .contains("a_hits{type=\"0\"} 7", "a_hits{type=\"2\"} 7")
                     .doesNotContain("a_depth");
         }
         assertThat(hanging.calls).hasValue(1);
-        assertThat(render(collector)).contains("x_scrape_errors_total{source=\"jmx\"} 4");
+        assertThat(render(collector)).contains("x_scrape_errors_total{source=\"source\"} 4");
         hanging.answer.countDown();
         await().untilAsserted(() -> assertThat(render(collector)).contains("a_depth{type=\"1\"} 5"));
         await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())

@@ -24,7 +24,9 @@ class MapMBean implements DynamicMBean {
 
     /** Returns the type that the MBean declares for a value. */
     String typeOf(Object value) {
-        return value == null || value instanceof Supplier ? "java.lang.Object" : value.getClass().getName();
+        return value == null || value instanceof Supplier
+                ? "java.lang.Object"
+                : value.getClass().getName();
     }
 
     @Override

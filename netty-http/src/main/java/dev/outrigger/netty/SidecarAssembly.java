@@ -246,7 +246,7 @@ final class SidecarAssembly {
         page.map(StatusPage::filesRoute).ifPresent(routes::add);
         routes.addAll(health.routes());
         MetricsCollector collector = MetricsCollector.of(config.metricsPrefix, metrics(health, extensionMetrics));
-        routes.add(MetricsRoute.of(collector, workerPools.of(Lane.SCRAPE), scheduler));
+        routes.add(MetricsRoute.of(collector, workerPools.of(Lane.SCRAPE), scheduler, System::nanoTime));
         routes.addAll(cluster.routes());
         routes.addAll(diagnosticRoutes());
         routes.add(statusRoute(health, previousRun));

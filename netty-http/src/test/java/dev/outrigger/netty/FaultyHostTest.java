@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.shard.Leadership;
@@ -15,6 +16,10 @@ import dev.outrigger.shard.ShardVisitor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 
 /** Checks that probes answer and report the error when the host's code fails. */
@@ -114,6 +119,60 @@ final class FaultyHostTest {
             assertThat(SidecarClient.get(sidecar, "/metrics").body())
                     .contains("outrigger_scrape_errors_total{source=\"bad\"} 1")
                     .contains("\ndepth 3");
+        }
+    }
+
+    @Test
+    void aScrapeHasEverythingElseWhileSixtyMBeansAndAGaugeWaitForOneLock() throws Exception {
+        ReentrantLock lock = new ReentrantLock();
+        Locked locked = new Locked(lock);
+        MBeanServer server = MBeanServerFactory.newMBeanServer();
+        for (int i = 0; i < 60; i++) {
+            server.registerMBean(new Locked(lock), new ObjectName("db:type=Table,name=t" + i));
+        }
+        server.registerMBean(new Locked(new ReentrantLock()), new ObjectName("db:type=Wal"));
+        List<MetricFamily> gauges =
+                List.of(MetricFamily.gauge("stuck", "", locked::getSize), MetricFamily.gauge("free", "", () -> 3));
+        lock.lock();
+        try (OpsSidecar sidecar = builder()
+                .metrics(JmxSource.of(server, "db:*"))
+                .metrics(MetricsSource.of("gauges", gauges))
+                .start()) {
+            await().until(() -> scrape(sidecar, "1").contains("\nfree 3\n") && lock.getQueueLength() == 8 + 1);
+            for (int i = 0; i < 20; i++) {
+                assertThat(scrape(sidecar, "10"))
+                        .contains("\noutrigger_live 1\n", "db_size{type=\"Wal\"} 7\n", "\nfree 3\n")
+                        .doesNotContain("Table", "stuck");
+            }
+            assertThat(lock.getQueueLength()).isEqualTo(8 + 1);
+            lock.unlock();
+            await().untilAsserted(() -> assertThat(scrape(sidecar, "10")).contains("\nstuck 7\n", "name=\"t59\""));
+        } finally {
+            if (lock.isHeldByCurrentThread()) {
+                lock.unlock();
+            }
+        }
+    }
+
+    private static String scrape(OpsSidecar sidecar, String timeoutSeconds) {
+        return SidecarClient.get(sidecar, "/metrics", "X-Prometheus-Scrape-Timeout-Seconds", timeoutSeconds)
+                .body();
+    }
+
+    public interface LockedMBean {
+        int getSize();
+    }
+
+    public record Locked(ReentrantLock lock) implements LockedMBean {
+
+        @Override
+        public int getSize() {
+            lock.lock();
+            try {
+                return 7;
+            } finally {
+                lock.unlock();
+            }
         }
     }
 

@@ -1,11 +1,21 @@
 package dev.outrigger.metrics.internal;
 
-import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleCursor;
 
-/** A family that a source could not collect. It is counted as an error and not written. */
-public record FailedFamily(String name, Throwable cause) implements MetricFamily {
+/**
+ * Metrics that a source could not collect. They are counted as an error and not written.
+ *
+ * @param name what the log calls them; empty for the whole source
+ */
+public record FailedFamily(String name, Throwable cause) implements StoredFamily {
+
+    /** Returns the failure of a family whose name is missing or wrong. The error identifies it in the log. */
+    static FailedFamily unnamed(Throwable cause) {
+        String message = cause.getMessage();
+        return new FailedFamily(
+                message == null || message.isEmpty() ? cause.getClass().getName() : message, cause);
+    }
 
     @Override
     public MetricType type() {

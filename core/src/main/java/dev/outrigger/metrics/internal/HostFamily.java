@@ -6,16 +6,24 @@ import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleCursor;
-import dev.outrigger.metrics.SampleWriter;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** A family that a factory method of {@link MetricFamily} creates. Its arguments are checked once. */
+/**
+ * A family that a factory method of {@link MetricFamily} creates. Its arguments are checked once.
+ *
+ * @param origin the class of the host's function that returns the values
+ */
 public record HostFamily(
-        FamilyName checkedName, MetricType type, String help, String unit, Supplier<? extends SampleCursor> cursors)
+        FamilyName checkedName,
+        MetricType type,
+        String help,
+        String unit,
+        Supplier<? extends SampleCursor> cursors,
+        Class<?> origin)
         implements MetricFamily {
 
     public HostFamily {
@@ -29,14 +37,22 @@ public record HostFamily(
 
     /** Returns a family with a unit. */
     public static HostFamily of(MetricFamily family, String unit) {
-        FamilyName name = FamilyName.of(family.name(), family.type());
-        return new HostFamily(name, family.type(), family.help(), unit, family::samples);
+        return family instanceof HostFamily host
+                ? new HostFamily(host.checkedName, host.type, host.help, unit, host.cursors, host.origin)
+                : new HostFamily(
+                        FamilyName.of(family.name(), family.type()),
+                        family.type(),
+                        family.help(),
+                        unit,
+                        family::samples,
+                        family.getClass());
     }
 
     /** Returns a family with one sample. */
     public static HostFamily ofOne(MetricType type, String name, String help, Labels labels, DoubleSupplier value) {
         List<DoubleSupplier> one = List.of(value);
-        return ofEach(type, name, help, () -> one, any -> labels, DoubleSupplier::getAsDouble);
+        ItemSamples<?> sample = new ItemSamples<>(() -> one, any -> labels, DoubleSupplier::getAsDouble, true);
+        return new HostFamily(FamilyName.of(name, type), type, help, "", sample, value.getClass());
     }
 
     /** Returns a family with one sample for each item of a list. */
@@ -50,7 +66,8 @@ public record HostFamily(
         if (!isSingleValue(type)) {
             throw new IllegalArgumentException("type: " + type + " (expected: GAUGE, COUNTER, INFO or UNKNOWN)");
         }
-        return new HostFamily(FamilyName.of(name, type), type, help, "", () -> cursor(items.get(), labels, value));
+        ItemSamples<T> samples = new ItemSamples<>(items, labels, value, false);
+        return new HostFamily(FamilyName.of(name, type), type, help, "", samples, value.getClass());
     }
 
     /** Returns whether a sample of a type is one value, written as one line. */
@@ -69,23 +86,5 @@ public record HostFamily(
     @Override
     public SampleCursor samples() {
         return cursors.get();
-    }
-
-    /** Reads the list by index, since the host may change it. */
-    private static <T> SampleCursor cursor(
-            List<T> items, Function<? super T, Labels> labels, ToDoubleFunction<? super T> value) {
-        return new SampleCursor() {
-            private int next;
-
-            @Override
-            public boolean writeNext(SampleWriter out) {
-                if (next >= items.size()) {
-                    return false;
-                }
-                T item = items.get(next++);
-                out.value(labels.apply(item), value.applyAsDouble(item));
-                return true;
-            }
-        };
     }
 }

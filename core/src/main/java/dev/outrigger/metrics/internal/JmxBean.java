@@ -32,9 +32,6 @@ public final class JmxBean {
     /** An MBean that declares its attributes as fixed can only be replaced by another one of the same name. */
     private static final int SCRAPES_UNTIL_REFRESH_OF_FIXED = 64;
 
-    /** Set by {@link JmxReader} while the MBean is being read; it stays set while it hangs. */
-    volatile boolean busy;
-
     private final ObjectName name;
     private final JmxNames names;
     private volatile Kind kind;
@@ -70,7 +67,8 @@ public final class JmxBean {
         }
     }
 
-    private record Kind(String domain, @Nullable String type, @Nullable String className) {}
+    private record Kind(
+            String domain, @Nullable String type, @Nullable String className) {}
 
     public ObjectName name() {
         return name;
@@ -123,7 +121,8 @@ public final class JmxBean {
                     return readAttributes(server);
                 }
                 together = others.toArray(new String[0]);
-                // This is how an MBean says that it has no such number, as the memory pools of the JDK do for thresholds.
+                // This is how an MBean says that it has no such number, as the memory pools of the JDK do for
+                // thresholds.
                 if (!(e.getCause() instanceof UnsupportedOperationException)) {
                     numbers.lose(attribute, e);
                 }
@@ -161,7 +160,8 @@ public final class JmxBean {
     }
 
     /** Adds the attributes that one call returns. Returns what was wrong with the call, if anything. */
-    private @Nullable Throwable readTogether(MBeanServer server, List<Attribute> values) throws InstanceNotFoundException {
+    private @Nullable Throwable readTogether(MBeanServer server, List<Attribute> values)
+            throws InstanceNotFoundException {
         if (together.length == 0) {
             return null;
         }

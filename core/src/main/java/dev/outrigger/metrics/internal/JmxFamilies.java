@@ -44,7 +44,8 @@ public final class JmxFamilies {
     private static FailedFamily repeated(String name, Sample sample) {
         String series = sample.family.name() + sample.series.labels();
         return new FailedFamily(
-                name, new IllegalArgumentException("series: " + series + " (expected: from one MBean and one row only)"));
+                name,
+                new IllegalArgumentException("series: " + series + " (expected: from one MBean and one row only)"));
     }
 
     /** Returns the families sorted by name, and then a {@link FailedFamily} for each loss. The caller may change the list. */

@@ -65,7 +65,8 @@ final class JmxValues {
         String element = type.endsWith(";") ? type.substring(type.indexOf('L') + 1, type.length() - 1) : type;
         try {
             Class<?> declared = Class.forName(element, false, loader);
-            return WITH_NUMBERS.stream().anyMatch(each -> each.isAssignableFrom(declared) || declared.isAssignableFrom(each));
+            return WITH_NUMBERS.stream()
+                    .anyMatch(each -> each.isAssignableFrom(declared) || declared.isAssignableFrom(each));
         } catch (ClassNotFoundException | LinkageError e) {
             return true; // Only the value can tell.
         }
@@ -117,7 +118,8 @@ final class JmxValues {
     @SuppressWarnings("ReferenceEquality") // equals() of a value that contains itself does not end.
     private void descend(String path, Row row, Object value) {
         if (outer.size() == MAX_DEPTH || outer.stream().anyMatch(each -> each == value)) {
-            throw new IllegalArgumentException("value: contains itself, or is too deep (expected: <= " + MAX_DEPTH + " levels)");
+            throw new IllegalArgumentException(
+                    "value: contains itself, or is too deep (expected: <= " + MAX_DEPTH + " levels)");
         }
         outer.add(value);
         try {
@@ -135,7 +137,9 @@ final class JmxValues {
             forEach(table.values(), (each, i) -> addRow(path, row, (CompositeData) each, index));
         } else if (value instanceof Map<?, ?> map) {
             String values = JmxNames.below(path, "value"); // As an MXBean calls the columns of a map.
-            forEach(map.entrySet(), (each, i) -> add(values, names.row(row, KEY, List.of(text(each.getKey()))), each.getValue()));
+            forEach(
+                    map.entrySet(),
+                    (each, i) -> add(values, names.row(row, KEY, List.of(text(each.getKey()))), each.getValue()));
         } else if (value instanceof Collection<?> elements) {
             forEach(elements, (each, i) -> addElement(path, row, i, each));
         } else if (value instanceof Optional<?> optional) {
@@ -159,7 +163,9 @@ final class JmxValues {
         // Some hosts declare all columns as the index. The numbers among them are what the table has to say.
         List<String> labels = index.size() < columns.getCompositeType().keySet().size()
                 ? index
-                : index.stream().filter(key -> !(columns.get(key) instanceof Number)).toList();
+                : index.stream()
+                        .filter(key -> !(columns.get(key) instanceof Number))
+                        .toList();
         List<String> cells = new ArrayList<>(labels.size());
         labels.forEach(key -> cells.add(text(columns.get(key))));
         addItems(path, names.row(parent, labels, cells), columns, labels);
@@ -193,7 +199,8 @@ final class JmxValues {
 
     private boolean takePart() {
         if (partsLeft-- == 0) {
-            leaveOut(new IllegalArgumentException("value: too large (expected: <= " + MAX_PARTS + " rows, elements and items)"));
+            leaveOut(new IllegalArgumentException(
+                    "value: too large (expected: <= " + MAX_PARTS + " rows, elements and items)"));
         }
         return partsLeft >= 0;
     }

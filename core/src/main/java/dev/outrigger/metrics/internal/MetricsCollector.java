@@ -5,31 +5,40 @@ import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.ScrapeErrors.Failure;
 import dev.outrigger.metrics.internal.ScrapeErrors.Stage;
+import dev.outrigger.metrics.internal.SourceRun.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
- * Collects the families of several sources. An error in one source does not affect the others.
+ * Collects the families of several sources. A {@linkplain HostCall call} that throws or hangs costs only its own families.
  *
- * <p>If a source throws or returns {@code null}, its families are missing. A family is left out if its name is invalid, or if an earlier
- * family or one of its samples has the same name. Each error is counted in {@code …_scrape_errors_total}, which is the first family
- * of every scrape, and logged when it starts and when it ends.
+ * <p>A family is left out if its name is invalid, or if an earlier family or one of its samples has the same name. Each loss is counted in
+ * {@code …_scrape_errors_total}, which is the first family of every scrape, and logged when it starts and when it ends.
  *
- * <p>Safe for use by any thread; the caller makes sure that two threads do not call the sources at the same time.
+ * <p>Safe for use by any thread.
  */
 public final class MetricsCollector {
 
-    private final List<MetricsSource> sources;
+    private final List<String> sourceNames = new ArrayList<>();
+    private final List<SourceCalls<?>> calls = new ArrayList<>();
     private final ScrapeErrors errors;
     private final MetricFamily errorFamily;
 
-    private MetricsCollector(String prefix, List<MetricsSource> sources) {
-        this.sources = sources;
-        this.errors = new ScrapeErrors(sources.stream().map(MetricsSource::name).toList());
+    private MetricsCollector(String prefix, List<? extends MetricsSource> sources) {
+        Map<String, Integer> used = new HashMap<>();
+        for (MetricsSource source : sources) {
+            // If two shared a name, the success of one would count as that of the other.
+            String name = source.name();
+            int number = used.merge(name, 1, Integer::sum);
+            sourceNames.add(number == 1 ? name : name + "-" + number);
+            calls.add(((NamedSource) MetricsSource.named(name, source)).calls());
+        }
+        this.errors = new ScrapeErrors(sourceNames);
         this.errorFamily = errors.family(prefix + "_scrape_errors_total");
     }
 
@@ -40,70 +49,68 @@ public final class MetricsCollector {
      * @throws IllegalArgumentException if the prefix cannot start a metric name
      */
     public static MetricsCollector of(String prefix, List<? extends MetricsSource> sources) {
-        Map<String, Integer> names = new HashMap<>();
-        return new MetricsCollector(
-                prefix, sources.stream().map(source -> named(source, names)).toList());
+        return new MetricsCollector(prefix, sources);
     }
 
-    /** Gives a source a name that no other has: if two shared one, the success of one would count as that of the other. */
-    private static MetricsSource named(MetricsSource source, Map<String, Integer> names) {
-        String name = source.name();
-        int number = names.merge(name, 1, Integer::sum);
-        return MetricsSource.named(number == 1 ? name : name + "-" + number, source);
-    }
-
-    /** Calls each source once. Does not throw if a source fails. */
+    /** Collects on this thread, without a time limit. */
     public MetricsSnapshot collect() {
-        CollectionRun collection = new CollectionRun();
-        collection.add("", errorFamily);
-        for (MetricsSource source : sources) {
-            collection.addAll(source);
-        }
-        return new MetricsSnapshot(collection.families, collection.names, errors);
+        return snapshot(CollectionRun.runHere(calls));
     }
 
-    /** The state of one collection. */
-    private final class CollectionRun {
+    /** Returns a collection that the caller gives threads and ticks. */
+    public CollectionRun begin(NameFilter filter, LongSupplier nanoTime) {
+        return new CollectionRun(calls, filter, nanoTime);
+    }
+
+    /** Returns what a collection has read so far. */
+    public MetricsSnapshot soFar(CollectionRun run) {
+        return snapshot(run.outcomes());
+    }
+
+    /** Ends a collection, and returns what it has read. */
+    public MetricsSnapshot end(CollectionRun run) {
+        return snapshot(run.end());
+    }
+
+    private MetricsSnapshot snapshot(List<Outcome> outcomes) {
+        SnapshotBuilder snapshot = new SnapshotBuilder();
+        snapshot.add("", errorFamily);
+        for (int i = 0; i < outcomes.size(); i++) {
+            snapshot.addAll(sourceNames.get(i), outcomes.get(i));
+        }
+        return new MetricsSnapshot(snapshot.families, snapshot.names, errors);
+    }
+
+    private final class SnapshotBuilder {
 
         private final List<CollectedFamily> families = new ArrayList<>();
         private final Set<String> names = new HashSet<>();
         private final Set<Failure> lost = new HashSet<>();
 
-        void addAll(MetricsSource source) {
-            Failure failure = new Failure(Stage.COLLECT, source.name(), "");
-            try {
-                for (MetricFamily family : source.collect()) {
-                    add(source.name(), family);
-                }
-                errors.recordSuccess(failure);
-                errors.recordLost(source.name(), lost);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                errors.recordFailure(failure, e);
-            } catch (Throwable e) { // Foreign code: even an Error must only affect this source.
-                errors.recordFailure(failure, e);
+        void addAll(String source, Outcome outcome) {
+            for (MetricFamily family : outcome.families()) {
+                add(source, family);
+            }
+            if (!outcome.filtered()) {
+                errors.recordCollection(source, lost);
             }
         }
 
         private void add(String source, MetricFamily family) {
+            if (family instanceof FailedFamily failed) {
+                Failure failure =
+                        new Failure(failed.name().isEmpty() ? Stage.COLLECT : Stage.FAMILY, source, failed.name());
+                lost.add(failure);
+                errors.recordFailure(failure, failed.cause());
+                return;
+            }
             try {
-                if (family instanceof FailedFamily failed) {
-                    lose(source, failed.name(), failed.cause());
-                    return;
-                }
                 CollectedFamily checked = CollectedFamily.of(source, family);
                 reserve(checked);
                 families.add(checked);
             } catch (RuntimeException e) {
-                // The error identifies the family in the log, since the name may be missing.
-                lose(source, String.valueOf(e.getMessage()), e);
+                add(source, FailedFamily.unnamed(e));
             }
-        }
-
-        private void lose(String source, String family, Throwable cause) {
-            Failure failure = new Failure(Stage.FAMILY, source, family);
-            lost.add(failure);
-            errors.recordFailure(failure, cause);
         }
 
         /** Reserves all names that the family has in the text format, or throws. */

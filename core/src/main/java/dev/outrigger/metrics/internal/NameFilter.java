@@ -2,6 +2,7 @@ package dev.outrigger.metrics.internal;
 
 import dev.outrigger.metrics.SampleSuffix;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -20,6 +21,16 @@ public record NameFilter(Set<String> names) {
     /** Returns a filter for these names; it selects everything if there are none. */
     public static NameFilter of(Collection<String> names) {
         return new NameFilter(Set.copyOf(names));
+    }
+
+    /** Returns a filter that selects what this one or another one does. */
+    NameFilter or(NameFilter other) {
+        if (names.isEmpty() || other.names.isEmpty()) {
+            return everything();
+        }
+        Set<String> both = new HashSet<>(names);
+        both.addAll(other.names);
+        return new NameFilter(both);
     }
 
     /** Returns the suffixes of the requested samples of a family, as {@link ExpositionWriter} defines them. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -23,14 +22,16 @@ final class ScrapeErrors {
 
     private static final Log LOG = Log.of("outrigger.metrics");
 
-    /** A source may lose any number of families, so the number of stored errors is limited. */
-    private static final int MAX_REMEMBERED = 1_000;
+    /** A source may lose any number of families, with new names at each scrape. So it has a limited number of errors in memory. */
+    private static final int MAX_REMEMBERED = 10_000;
+
+    /** After so many errors of a source, one more is logged for each collection. */
+    private static final int LOG_BURST = 1_000;
+
+    /** A family that was incomplete is forgotten after so many collections in which it was not written. */
+    private static final int COLLECTIONS_REMEMBERED = 100;
 
     private final Map<String, SourceErrors> sources;
-    private final Set<Failure> failing = ConcurrentHashMap.newKeySet();
-
-    /** How many lost families have come back. After many, no more are logged: their names may change with each scrape. */
-    private final AtomicInteger recovered = new AtomicInteger();
 
     ScrapeErrors(List<String> sourceNames) {
         this.sources = new LinkedHashMap<>();
@@ -47,17 +48,14 @@ final class ScrapeErrors {
                 name,
                 "Failures of a metrics source: collections, families or samples that were lost.",
                 () -> all,
-                SourceErrors::labels,
-                errors -> errors.count().sum());
+                errors -> errors.labels,
+                errors -> errors.count.sum());
     }
 
     /** Counts an error, and logs it if it is new. */
     void recordFailure(Failure failure, Throwable cause) {
         SourceErrors errors = sources.get(failure.source());
-        if (errors != null) {
-            errors.count().increment();
-        }
-        if (failing.size() < MAX_REMEMBERED && failing.add(failure)) {
+        if (errors != null && errors.fail(failure)) {
             LogEntry.warn(LOG)
                     .with("source", failure.source())
                     .with("subject", failure.subject())
@@ -68,7 +66,8 @@ final class ScrapeErrors {
 
     /** Records a success, and logs it if there was an error before. */
     void recordSuccess(Failure failure) {
-        if (!failing.isEmpty() && failing.remove(failure)) {
+        SourceErrors errors = sources.get(failure.source());
+        if (errors != null && errors.recover(failure)) {
             LogEntry.info(LOG)
                     .with("source", failure.source())
                     .with("subject", failure.subject())
@@ -76,14 +75,18 @@ final class ScrapeErrors {
         }
     }
 
-    /** Records success for the families of a source that it has not lost in its latest collection, or that it no longer has. */
-    void recordLost(String source, Set<Failure> lost) {
-        for (Failure failure : failing) {
-            if (failure.stage() == Stage.FAMILY
-                    && failure.source().equals(source)
-                    && !lost.contains(failure)
-                    && recovered.incrementAndGet() < MAX_REMEMBERED) {
-                recordSuccess(failure);
+    /** Records success for what a source has not lost in its latest collection, or no longer has. */
+    void recordCollection(String source, Set<Failure> lost) {
+        SourceErrors errors = sources.get(source);
+        if (errors == null) {
+            return;
+        }
+        errors.endCollection();
+        if (!lost.contains(new Failure(Stage.COLLECT, source, ""))) {
+            for (Failure failure : errors.failing.keySet()) {
+                if (failure.stage() != Stage.RENDER && !lost.contains(failure)) {
+                    recordSuccess(failure);
+                }
             }
         }
     }
@@ -114,10 +117,46 @@ final class ScrapeErrors {
     }
 
     /** The errors of one source. */
-    private record SourceErrors(Labels labels, LongAdder count) {
+    private static final class SourceErrors {
+
+        final Labels labels;
+        final LongAdder count = new LongAdder();
+
+        /** The errors that were logged, each with the last collection that had it. */
+        final Map<Failure, Long> failing = new ConcurrentHashMap<>();
+
+        /** This and the next field are guarded by this object. */
+        private long collections;
+
+        private int logEventsLeft = LOG_BURST;
 
         SourceErrors(String source) {
-            this(Labels.of("source", source), new LongAdder());
+            this.labels = Labels.of("source", source);
+        }
+
+        /** Returns whether the error is to be logged. If there are too many now, it is logged in a later scrape. */
+        synchronized boolean fail(Failure failure) {
+            count.increment();
+            if (failing.replace(failure, collections) != null) {
+                return false;
+            }
+            boolean logged = failure.stage() == Stage.COLLECT || (logEventsLeft > 0 && failing.size() < MAX_REMEMBERED);
+            if (logged) {
+                logEventsLeft = Math.max(0, logEventsLeft - 1);
+                failing.put(failure, collections);
+            }
+            return logged;
+        }
+
+        /** Returns whether the end of an error is to be logged: only if its start was. */
+        boolean recover(Failure failure) {
+            return !failing.isEmpty() && failing.remove(failure) != null;
+        }
+
+        synchronized void endCollection() {
+            collections++;
+            logEventsLeft = Math.min(LOG_BURST, logEventsLeft + 1);
+            failing.values().removeIf(last -> collections - last > COLLECTIONS_REMEMBERED);
         }
     }
 }

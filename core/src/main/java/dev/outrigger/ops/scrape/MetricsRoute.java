@@ -13,20 +13,19 @@ import dev.outrigger.json.JsonSchema;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsSnapshot;
-import dev.outrigger.metrics.internal.SharedCollector;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.EventLoopScheduler.Timer;
+import dev.outrigger.ops.LaneExecutor;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code GET /metrics}: the metrics of all sources, in the format that the scraper prefers.
  *
- * <p>Scrapes that arrive during a collection share its result, and hold no thread while they wait. A small exposition is sent
+ * <p>Scrapes that arrive during a collection share its result, and hold no thread while they wait. What the host has not returned
+ * shortly before the scraper's timeout is left out. A small exposition is sent
  * with its length, a large one piece by piece as the scraper reads it. HEAD calls no source.
  */
 public final class MetricsRoute implements Handler {
@@ -42,10 +41,10 @@ public final class MetricsRoute implements Handler {
                     "All metrics, in the format that is preferred.",
                     "application/openmetrics-text",
                     JsonSchema.string())
-            .error(503, "The metrics could not be collected in time, or there are too many scrapes.");
+            .error(503, "The metrics could not be written in time, or there are too many scrapes.");
 
     private static final Problem TOO_SLOW =
-            Problem.busy("The metrics could not be collected within the scrape's timeout", 1);
+            Problem.busy("The metrics could not be written within the scrape's timeout", 1);
     private static final Problem LANE_FULL = Problem.busy("Too many scrapes at once", 1);
 
     private final SharedCollector collector;
@@ -66,14 +65,16 @@ public final class MetricsRoute implements Handler {
      *
      * @param scrapeLane runs each collection, and writes the first piece of each response; if it rejects a task, the response
      *     is 503
-     * @param timer sends the 503 to a scrape that has timed out
+     * @param timer watches collections, and sends the 503 to a scrape that has timed out
+     * @param nanoTime the clock of the timer
      */
-    public static Route of(MetricsCollector collector, Executor scrapeLane, EventLoopScheduler timer) {
+    public static Route of(
+            MetricsCollector collector, LaneExecutor scrapeLane, EventLoopScheduler timer, LongSupplier nanoTime) {
         return Route.get("/metrics")
                 .lane(Lane.SCRAPE)
                 .summary("Metrics for Prometheus, as text or OpenMetrics")
                 .describedBy(OPERATION)
-                .handledBy(new MetricsRoute(new SharedCollector(collector, scrapeLane), timer));
+                .handledBy(new MetricsRoute(new SharedCollector(collector, scrapeLane, timer, nanoTime), timer));
     }
 
     @Override
@@ -89,28 +90,28 @@ public final class MetricsRoute implements Handler {
         }
         CompletableFuture<Response> response = new CompletableFuture<>();
         try {
-            CompletionStage<MetricsSnapshot> collection = collector.collect();
-            Timer deadline = timer.schedule(() -> timeOut(response), scrape.timeout());
+            CompletableFuture<MetricsSnapshot> collection = collector.collect(scrape.filter(), scrape.timeToCollect());
+            Timer deadline = timer.schedule(() -> timeOut(response), scrape.timeToRespond());
             collection.whenComplete((collected, failure) -> {
                 complete(response, scrape, collected, failure);
-                deadline.cancel(); // Not before, since a metric of the host may hang when its value is read.
+                deadline.cancel();
             });
             return Response.async(response, () -> {
                 deadline.cancel();
                 response.cancel(false);
+                collection.cancel(false);
             });
         } catch (RejectedExecutionException | OutOfMemoryError e) { // The process may have no thread left.
             throw LANE_FULL.asException();
         }
     }
 
-    /** Responds with 503. Logs the first time where the host's code is, since nothing else says which metric is slow. */
+    /** Responds with 503. No metric of the host can cause this: the collection has ended by now. */
     private void timeOut(CompletableFuture<Response> response) {
         if (response.completeExceptionally(TOO_SLOW.asException()) && !late) {
             late = true;
-            Throwable place = new TimeoutException("the thread that collects them is here");
-            place.setStackTrace(collector.stack());
-            LOG.warn("The metrics could not be collected in time, so /metrics answers 503", place);
+            LOG.warn("The metrics could not be written in time, so /metrics answers 503. Raise scrape_timeout, or look"
+                    + " for pauses of the JVM, a lack of CPU or threads, and routes that block the lane SCRAPE");
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.zip.Deflater;
  * @param format the exposition format of the response
  * @param gzip whether the scraper accepts a compressed body
  * @param filter selects the metrics of the response
- * @param timeout how long the scrape may wait for its collection
+ * @param timeout how long the scraper waits
  */
 record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, Duration timeout) {
 
@@ -39,7 +39,7 @@ record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, D
     private static final double DEFAULT_TIMEOUT_SECONDS = 10;
     private static final double MIN_TIMEOUT_SECONDS = 0.01;
     private static final double MAX_TIMEOUT_SECONDS = 300;
-    private static final double MARGIN_SECONDS = 0.5;
+    private static final Duration MIN_MARGIN = Duration.ofMillis(500);
     private static final double NANOS_PER_SECOND = 1e9;
 
     static ScrapeRequest of(Request request, AcceptedFormat accepted) {
@@ -50,16 +50,21 @@ record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, D
                 timeout(request.header(TIMEOUT_HEADER)));
     }
 
-    /**
-     * Returns how long a scrape may wait for its collection: the scraper's own timeout less half a second, or half of that
-     * timeout if that is longer. So the scraper gets a 503, which it can report, before it gives up.
-     *
-     * @param header the scraper's timeout in seconds; if absent or invalid, 10 s, the default of Prometheus
-     */
+    /** @param header the scraper's timeout in seconds; if absent or invalid, 10 s, the default of Prometheus */
     static Duration timeout(Optional<String> header) {
         double seconds = header.map(ScrapeRequest::seconds).orElse(DEFAULT_TIMEOUT_SECONDS);
-        double wait = Math.max(seconds - MARGIN_SECONDS, seconds / 2);
-        return Duration.ofNanos((long) (wait * NANOS_PER_SECOND));
+        return Duration.ofNanos((long) (seconds * NANOS_PER_SECOND));
+    }
+
+    /** Returns how long the scrape waits for the host. A tenth of the timeout is left to write and send, but half a second if that is possible. */
+    Duration timeToCollect() {
+        long margin = Math.min(Math.max(timeout.toNanos() / 10, MIN_MARGIN.toNanos()), timeout.toNanos() / 2);
+        return timeout.minusNanos(margin);
+    }
+
+    /** Returns when a scrape without a response gets a 503, which the scraper can report before it gives up. */
+    Duration timeToRespond() {
+        return timeout.minus(timeout.minus(timeToCollect()).dividedBy(5));
     }
 
     private static double seconds(String text) {

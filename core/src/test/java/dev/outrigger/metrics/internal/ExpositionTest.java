@@ -44,7 +44,7 @@ class ExpositionTest {
     }
 
     @Test
-    void aPausedRenderingReadsValuesWhenItContinues() {
+    void aPausedRenderingDoesNotCallTheHostAgain() {
         double[] value = {1};
         MetricFamily first = MetricFamily.gauge("first", "First.", () -> value[0]);
         MetricFamily second = MetricFamily.gauge("second", "Second.", () -> value[0]);
@@ -54,7 +54,7 @@ class ExpositionTest {
                 collected.render(ExpositionFormat.TEXT_0_0_4, NameFilter.of(List.of("first", "second")), 1);
         assertThat(text(exposition.next())).endsWith("first 1\n");
         value[0] = 2;
-        assertThat(text(exposition.next())).endsWith("second 2\n");
+        assertThat(text(exposition.next())).endsWith("second 1\n");
     }
 
     private static MetricsSnapshot many(int series) {

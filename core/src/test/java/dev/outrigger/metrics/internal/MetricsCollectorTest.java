@@ -15,6 +15,8 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,7 +112,7 @@ class MetricsCollectorTest {
     }
 
     @Test
-    void aCursorThatThrowsKeepsItsCompleteSamples() {
+    void anItemThatThrowsCostsOnlyItsOwnSample() {
         List<Optional<Integer>> values = List.of(Optional.of(1), Optional.of(2), Optional.empty(), Optional.of(4));
         MetricFamily family = MetricFamily.ofEach(
                 MetricType.GAUGE,
@@ -119,7 +121,60 @@ class MetricsCollectorTest {
                 () -> values,
                 value -> Labels.of("v", value.map(String::valueOf).orElse("none")),
                 value -> value.orElseThrow());
-        assertThat(text(source("s", family, GOOD))).contains("some{v=\"1\"} 1\nsome{v=\"2\"} 2\n# HELP good Good.");
+        assertThat(text(source("s", family, GOOD)))
+                .contains("some{v=\"1\"} 1\nsome{v=\"2\"} 2\nsome{v=\"4\"} 4\n", errors("s", 1));
+    }
+
+    @Test
+    void aCursorThatThrowsKeepsItsCompleteSamples() {
+        MetricFamily family = MetricFamily.of(MetricType.GAUGE, "some", "Some.", () -> out -> {
+            out.value(Labels.none(), 1);
+            throw new IllegalStateException("in the middle of a step");
+        });
+        MetricFamily complete = MetricFamily.of(MetricType.GAUGE, "other", "Other.", () -> {
+            Iterator<Integer> values = List.of(1).iterator();
+            return out -> {
+                out.value(Labels.none(), values.next());
+                return true;
+            };
+        });
+        assertThat(text(source("s", family, complete)))
+                .contains("\nother 1\n", errors("s", 2))
+                .doesNotContain("some");
+    }
+
+    @Test
+    void aCursorThatNeverEndsIsEnded() {
+        MetricFamily endless = MetricFamily.of(MetricType.GAUGE, "endless", "", () -> out -> true);
+        MetricFamily loop = MetricFamily.of(MetricType.GAUGE, "loop", "", () -> out -> {
+            while (true) {
+                out.value(Labels.none(), 1);
+            }
+        });
+        assertThat(text(source("s", endless, loop, GOOD))).contains("\ngood 1\n", errors("s", 2));
+    }
+
+    @Test
+    void aSourceWhoseLossesChangeTheirNamesSilencesNoOther() {
+        AtomicInteger number = new AtomicInteger();
+        MetricsSource noisy = MetricsSource.named(
+                "noisy",
+                () -> Stream.<MetricFamily>generate(
+                                () -> new FailedFamily("n" + number.incrementAndGet(), new IllegalStateException("no")))
+                        .limit(600)
+                        .toList());
+        MetricsSource late =
+                MetricsSource.named("late", () -> number.get() > 3_000 ? List.of(new BareFamily("1", "")) : List.of());
+        MetricsCollector collector = MetricsCollector.of("x", List.of(noisy, late));
+        for (int i = 0; i < 5; i++) {
+            collector.collect();
+        }
+        log.clear();
+        collector.collect();
+        assertThat(log.lines())
+                .filteredOn(line -> line.startsWith("WARN noisy"))
+                .hasSize(1);
+        assertThat(log.lines()).filteredOn(line -> line.startsWith("WARN late")).hasSize(1);
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.internal.MetricsCollector;
+import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.ManualScheduler;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -33,7 +34,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
@@ -144,7 +144,7 @@ class MetricsRouteTest {
     }
 
     @Test
-    void aCollectionThatTakesTooLongIsAnsweredWith503AndNotStartedAgain() throws Exception {
+    void aScrapeForWhichTheLaneHasNoTimeIsAnsweredWith503() throws Exception {
         Queue<Runnable> lane = new ArrayDeque<>();
         Route route = route(lane::add, SMALL);
         FakeScrapeRequest hurried = FakeScrapeRequest.get().withHeader("X-Prometheus-Scrape-Timeout-Seconds", "0.02");
@@ -159,47 +159,40 @@ class MetricsRouteTest {
                                     ((ProblemException) e.getCause()).problem().status())
                             .isEqualTo(503));
         }
-        assertThat(lane).hasSize(1);
-        lane.remove().run();
+        while (!lane.isEmpty()) {
+            lane.remove().run();
+        }
         AsyncResponse next = (AsyncResponse) route.handler().handle(FakeScrapeRequest.get());
         lane.remove().run();
         assertThat(complete(finished(next)).status()).isEqualTo(200);
     }
 
-    /** Scrapers got no answer at all, and each of them held one more thread. */
     @Test
-    void aMetricThatHangsWhenItIsReadIsAnsweredWith503AndNotReadByTheNextScrape() throws Exception {
-        Queue<Runnable> lane = new ArrayDeque<>();
-        List<AsyncResponse> responses = new ArrayList<>();
-        AtomicReference<Route> route = new AtomicReference<>();
-        route.set(route(lane::add, MetricFamily.of(MetricType.GAUGE, "hanging", "Hanging.", () -> out -> {
-            responses.add((AsyncResponse) route.get().handler().handle(FakeScrapeRequest.get()));
-            clock.advance(Duration.ofMinutes(1));
-            timer.runDue();
-            assertThat(lane).isEmpty();
-            return false;
-        })));
-
-        responses.add((AsyncResponse) route.get().handler().handle(FakeScrapeRequest.get()));
-        lane.remove().run();
-
-        assertThat(responses)
-                .hasSize(2)
-                .allSatisfy(response -> assertThatExceptionOfType(CompletionException.class)
-                        .isThrownBy(() -> finished(response))
-                        .withCauseInstanceOf(ProblemException.class));
-        assertThat(lane).as("the next collection").hasSize(1);
+    void aCollectionCanBeTriedAgainAfterTheLaneHadNoThread() throws Exception {
+        AtomicInteger tries = new AtomicInteger();
+        Route route = route(
+                task -> {
+                    if (tries.getAndIncrement() == 0) {
+                        throw new OutOfMemoryError("unable to create native thread");
+                    }
+                    task.run();
+                },
+                SMALL);
+        assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> answer(route, FakeScrapeRequest.get()));
+        assertThat(complete(answer(route, FakeScrapeRequest.get())).status()).isEqualTo(200);
+        assertThat(timer.timers()).isZero();
     }
 
     @Test
-    void nothingIsWrittenForADisconnectedScraper() throws Exception {
+    void aCollectionThatHasLostItsTicksIsNotJoinedAfterItsTime() throws Exception {
         Queue<Runnable> lane = new ArrayDeque<>();
-        AtomicInteger reads = new AtomicInteger();
-        Route route = route(lane::add, MetricFamily.gauge("read", "Read.", reads::incrementAndGet));
-        AsyncResponse response = (AsyncResponse) route.handler().handle(FakeScrapeRequest.get());
-        response.onDisconnect().run();
+        Route route = route(lane::add, SMALL);
+        route.handler().handle(FakeScrapeRequest.get());
+        lane.clear();
+        clock.advance(Duration.ofSeconds(10));
+        AsyncResponse next = (AsyncResponse) route.handler().handle(FakeScrapeRequest.get());
         lane.remove().run();
-        assertThat(reads).hasValue(0);
+        assertThat(complete(finished(next)).status()).isEqualTo(200);
     }
 
     @Test
@@ -223,7 +216,21 @@ class MetricsRouteTest {
             collections.incrementAndGet();
             return List.of(families);
         });
-        return MetricsRoute.of(MetricsCollector.of("outrigger", List.of(source)), lane, timer);
+        return MetricsRoute.of(MetricsCollector.of("outrigger", List.of(source)), new Lane(lane), timer, clock);
+    }
+
+    private record Lane(Executor executor) implements LaneExecutor {
+
+        @Override
+        public void execute(Runnable task) {
+            executor.execute(task);
+        }
+
+        @Override
+        public void addSpareThread() {}
+
+        @Override
+        public void removeSpareThread() {}
     }
 
     private static MetricFamily many(int series) {

@@ -2,6 +2,8 @@ package dev.outrigger.ops.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.metrics.internal.ExpositionFormat;
+import dev.outrigger.metrics.internal.NameFilter;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -12,23 +14,30 @@ class ScrapeRequestTest {
 
     @ParameterizedTest
     @CsvSource({
-        "10, 9500",
-        "10.000000, 9500",
+        "10, 9000",
+        "10.000000, 9000",
         "1, 500",
         "0.5, 250",
-        "60, 59500",
-        "1e9, 299500",
-        "0, 9500",
-        "-3, 9500",
-        "NaN, 9500",
-        "soon, 9500"
+        "60, 54000",
+        "1e9, 270000",
+        "0, 9000",
+        "-3, 9000",
+        "NaN, 9000",
+        "soon, 9000"
     })
-    void theTimeoutEndsBeforeThatOfTheScraper(String header, long expectedMillis) {
-        assertThat(ScrapeRequest.timeout(Optional.of(header))).isEqualTo(Duration.ofMillis(expectedMillis));
+    void theCollectionEndsBeforeTheTimeoutOfTheScraper(String header, long expectedMillis) {
+        assertThat(timeToCollect(Optional.of(header))).isEqualTo(Duration.ofMillis(expectedMillis));
     }
 
     @Test
     void withoutTheHeaderTheDefaultOfPrometheusApplies() {
-        assertThat(ScrapeRequest.timeout(Optional.empty())).isEqualTo(Duration.ofMillis(9500));
+        assertThat(timeToCollect(Optional.empty())).isEqualTo(Duration.ofMillis(9000));
+    }
+
+    private static Duration timeToCollect(Optional<String> header) {
+        Duration timeout = ScrapeRequest.timeout(header);
+        ScrapeRequest scrape = new ScrapeRequest(ExpositionFormat.TEXT_0_0_4, false, NameFilter.everything(), timeout);
+        assertThat(scrape.timeToRespond()).isStrictlyBetween(scrape.timeToCollect(), timeout);
+        return scrape.timeToCollect();
     }
 }

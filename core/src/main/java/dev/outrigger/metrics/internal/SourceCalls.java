@@ -1,0 +1,35 @@
+package dev.outrigger.metrics.internal;
+
+import dev.outrigger.metrics.MetricFamily;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Divides the collection of one source into {@linkplain HostCall calls}. The abstract methods run no code of the host. Safe for use by any thread.
+ *
+ * @param <T> the type of the values of the calls
+ */
+public abstract class SourceCalls<T> {
+
+    private final RunningCalls running = new RunningCalls();
+
+    /** Returns the calls with which a collection starts. */
+    abstract List<? extends HostCall<T>> first();
+
+    /** Makes families of the values, which are in the order of the calls. Writing these families runs no code of the host. */
+    abstract List<MetricFamily> families(List<T> values);
+
+    /** Makes all calls on this thread, for a host that wraps the source. */
+    public final List<MetricFamily> collectHere() {
+        return CollectionRun.runHere(List.of(this)).get(0).families();
+    }
+
+    /** Makes the calls on threads of their own, for a host that wraps the source. */
+    public final List<MetricFamily> collectWithin(Duration timeout) throws InterruptedException {
+        return CollectionRun.runWithin(List.of(this), timeout).get(0).families();
+    }
+
+    final RunningCalls running() {
+        return running;
+    }
+}
