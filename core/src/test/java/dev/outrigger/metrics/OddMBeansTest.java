@@ -22,12 +22,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import javax.management.Attribute;
 import javax.management.AttributeList;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
+import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
+import javax.management.openmbean.CompositeDataSupport;
+import javax.management.openmbean.CompositeType;
+import javax.management.openmbean.OpenType;
+import javax.management.openmbean.SimpleType;
+import javax.management.openmbean.TabularData;
+import javax.management.openmbean.TabularDataSupport;
+import javax.management.openmbean.TabularType;
 import org.junit.jupiter.api.Test;
 
 /** Each number of an MBean is served once, or its loss is reported by name. */
@@ -245,6 +254,77 @@ class OddMBeansTest {
             System.gc();
             return names.get(0).get() == null;
         });
+    }
+
+    @Test
+    void aTableWhoseColumnsAreAllItsIndexHasItsNumbersAsValues() throws Exception {
+        String[] columns = {"action", "count"};
+        OpenType<?>[] types = {SimpleType.STRING, SimpleType.INTEGER};
+        CompositeType row = new CompositeType("row", "row", columns, columns, types);
+        TabularData table = new TabularDataSupport(new TabularType("table", "table", row, columns));
+        table.put(new CompositeDataSupport(row, columns, new Object[] {"save", 3}));
+        register("a:t=1", new MapMBean("Actions", table) {
+            @Override
+            String typeOf(Object value) {
+                return TabularData.class.getName();
+            }
+        });
+        assertThat(scrape()).isEqualTo("a_actions_count{action=\"save\",t=\"1\"} 3\n");
+    }
+
+    @Test
+    void anAttributeThatFailsTheCallForAllCostsOnlyItself() throws Exception {
+        register("a:t=1", new MapMBean("Fine", 1, "Socket", getter(() -> {
+            throw new NoClassDefFoundError();
+        })));
+        assertThat(scrape() + scrape()).isEqualTo("a_fine{t=\"1\"} 1\nlost a:t=1 Socket\n".repeat(2));
+    }
+
+    @Test
+    void anMBeanMayReturnOtherAttributesThanItDeclaresOrIsAskedFor() throws Exception {
+        register("a:t=1", new MapMBean("Declared", 1) {
+            @Override
+            public AttributeList getAttributes(String[] names) {
+                return new AttributeList(List.of(new Attribute("Names", List.of("x")), new Attribute("Other", 2)));
+            }
+
+            @Override
+            String typeOf(Object value) {
+                return null;
+            }
+        });
+        assertThat(scrape()).isEqualTo("a_declared{t=\"1\"} 1\na_other{t=\"1\"} 2\n");
+    }
+
+    @Test
+    void delimitersInAQuotedValueAndDigitsAsAKeyGiveValidLabels() throws Exception {
+        register("a:001=Local Cache,name=\"seda://in\\?consumers=8&size=5,x\"", new MapMBean("Timeout", 1));
+        assertThat(scrape()).isEqualTo("a_timeout{_001=\"Local Cache\",name=\"seda://in?consumers=8&size=5,x\"} 1\n");
+    }
+
+    @Test
+    void mBeansAndAttributesThatDifferInPunctuationAreAllServed() throws Exception {
+        register("a:t=x-y", new MapMBean("list.request-total", 1, "list-request.total", 2));
+        register("a:t=x.y", new MapMBean("list.request-total", 3));
+        assertThat(scrape()).isEqualTo("""
+                a_list_request_total{t="x-y"} 1
+                a_list_request_total{t="x.y"} 3
+                a_list_request_total_2{t="x-y"} 2
+                """);
+    }
+
+    @Test
+    void aValueWithStrayQuotesIsALabelAsItIs() throws Exception {
+        List<String> accepted = new ArrayList<>();
+        for (String value : List.of("with(\"x\")", "x\"", "\"x\",", "\"x\"y", "x,")) {
+            try {
+                server.registerMBean(new MapMBean("X", 1), new ObjectName("a", "t", value));
+                accepted.add(value);
+            } catch (MalformedObjectNameException e) {
+                // Which of them a JDK accepts is not specified.
+            }
+        }
+        assertThat(scrape()).hasLineCount(accepted.size()).doesNotContain("lost");
     }
 
     private static Supplier<Object> getter(Supplier<Object> getter) {
