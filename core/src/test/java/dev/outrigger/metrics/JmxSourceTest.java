@@ -61,7 +61,8 @@ class JmxSourceTest {
         register("a:type=0", new Cache());
         register("a:type=1", hanging);
         register("a:type=2", new Cache());
-        MetricsSource wrapper = JmxSource.of(server, "a:*")::collect;
+        JmxSource jmx = JmxSource.of(server, "a:*");
+        MetricsSource wrapper = () -> List.copyOf(jmx.collect());
         MetricsCollector collector = MetricsCollector.of("x", List.of(wrapper));
         for (int i = 0; i < 3; i++) {
             assertThat(render(collector))

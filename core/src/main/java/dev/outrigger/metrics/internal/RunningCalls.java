@@ -59,8 +59,8 @@ final class RunningCalls {
             this.kind = kind;
         }
 
-        /** Returns an exception with the stack of the call. Takes the stack once, since that stops the JVM for a moment. */
-        Throwable timeout() {
+        /** Returns an exception with the stack of the call. Takes the stack once, since that stops the JVM for a moment. For any thread. */
+        synchronized Throwable timeout() {
             if (timeout == null) {
                 timeout = new TimeoutException(
                         "no answer within the timeout of a scrape; it is not called again before it returns from here");

@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal;
 
+import java.util.function.Supplier;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.internal.RunningCalls.Running;
 import java.util.ArrayDeque;
@@ -129,14 +130,14 @@ final class SourceRun<T> {
     /** Returns what has been read so far. */
     Outcome outcome() {
         List<T> values = new ArrayList<>();
-        List<MetricFamily> lost = new ArrayList<>(0);
+        List<Supplier<FailedFamily>> lost = new ArrayList<>(0);
         boolean filtered;
         synchronized (running) {
             roots.forEach(node -> gather(node, values, lost));
             filtered = !unselected.isEmpty();
         }
         List<MetricFamily> families = new ArrayList<>(calls.families(values));
-        families.addAll(lost);
+        lost.forEach(loss -> families.add(loss.get()));
         return new Outcome(families, filtered);
     }
 
@@ -232,27 +233,30 @@ final class SourceRun<T> {
         }
     }
 
-    private void gather(Node<T> node, List<T> values, List<MetricFamily> lost) {
+    private void gather(Node<T> node, List<T> values, List<Supplier<FailedFamily>> lost) {
         if (node.values != null) {
             values.addAll(node.values);
         } else if (node.next.isEmpty() && node.selected) {
-            lost.add(new FailedFamily(node.call.name(), causeOf(node)));
+            // The stack is taken without the lock, which the event loop needs.
+            Supplier<Throwable> cause = causeOf(node);
+            lost.add(() -> new FailedFamily(node.call.name(), cause.get()));
         }
         node.next.forEach(next -> gather(next, values, lost));
     }
 
-    private Throwable causeOf(Node<T> node) {
+    private Supplier<Throwable> causeOf(Node<T> node) {
         if (node.running != null) {
-            return node.running.timeout();
+            return node.running::timeout;
         }
-        if (node.failure != null) {
-            return node.failure;
+        Throwable failure = node.failure;
+        if (failure != null) {
+            return () -> failure;
         }
-        return new NotCalledException(
-                running.isFull() || running.isFull(node.call.kind())
-                        ? "not called, since too many similar calls have not returned; the log has their stacks"
-                        : "not called, since the calls before it took the whole timeout of the scrape;"
-                                + " serve fewer metrics, or raise scrape_timeout");
+        String reason = running.isFull() || running.isFull(node.call.kind())
+                ? "not called, since too many similar calls have not returned; the log has their stacks"
+                : "not called, since the calls before it took the whole timeout of the scrape;"
+                        + " serve fewer metrics, or raise scrape_timeout";
+        return () -> new NotCalledException(reason);
     }
 
     /** A call and what came of it. */

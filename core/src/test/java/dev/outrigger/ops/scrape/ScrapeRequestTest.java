@@ -31,7 +31,7 @@ class ScrapeRequestTest {
 
     @Test
     void withoutTheHeaderTheDefaultOfPrometheusApplies() {
-        assertThat(timeToCollect(Optional.empty())).isEqualTo(Duration.ofMillis(9000));
+        assertThat(timeToCollect(Optional.empty())).isEqualTo(Duration.ofSeconds(9));
     }
 
     private static Duration timeToCollect(Optional<String> header) {

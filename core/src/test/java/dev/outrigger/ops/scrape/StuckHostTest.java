@@ -178,6 +178,21 @@ class StuckHostTest {
                 .hasSize(60);
     }
 
+    /** A connection pool has an MBean for each connection, whose getters wait while it runs a query. */
+    @Test
+    void busyConnectionsOfAPoolDoNotCostTheIdleOnes() throws Exception {
+        for (int i = 0; i < 50; i++) {
+            boolean busy = i % 10 == 0;
+            register("pool:type=DataSource,connection=" + i, () -> busy ? read() : 2);
+        }
+        scrapes.serve(JmxSource.of(server, "pool:*"));
+        for (int i = 1; i <= 2; i++) {
+            String text = scrapes.scrape();
+            assertThat(text.lines().filter(line -> line.startsWith("pool_"))).hasSize(45);
+            assertThat(text).contains(errors("jmx", 5 * i));
+        }
+    }
+
     @Test
     void manySlowMBeansAreServedAsFarAsTheyWereRead() throws Exception {
         for (int i = 0; i < 1_000; i++) {
