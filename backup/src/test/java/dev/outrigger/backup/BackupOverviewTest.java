@@ -7,9 +7,7 @@ import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** {@code GET /backups} without a location. The status page asks every few seconds. */
 @Tag("slow")
@@ -137,13 +134,8 @@ class BackupOverviewTest {
 
     @Test
     void aLocationThatFailsIsLoggedOnceUntilItAnswers() {
-        Logger logger = (Logger) LoggerFactory.getLogger("outrigger.backup");
-        Level level = logger.getLevel();
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.setLevel(Level.WARN);
-        logger.addAppender(log);
-        try {
+        LogCapture log = LogCapture.at(Level.WARN);
+        try (log) {
             for (int outage = 0; outage < 2; outage++) {
                 node.store("s3://bucket").setHook(StoreHooks.failingAlways());
                 node.get("/backups");
@@ -151,11 +143,8 @@ class BackupOverviewTest {
                 node.store("s3://bucket").setHook(StoreHooks.NONE);
                 node.get("/backups");
             }
-        } finally {
-            logger.detachAppender(log);
-            logger.setLevel(level);
         }
-        assertThat(List.copyOf(log.list))
+        assertThat(log.events())
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .filteredOn(line -> line.startsWith("The backups at s3://bucket cannot be listed"))
                 .hasSize(2);

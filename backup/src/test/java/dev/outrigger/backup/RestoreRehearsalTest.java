@@ -6,9 +6,7 @@ import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -29,7 +27,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** A rehearsal restores a backup beside the live tables, compares it with what was backed up, and removes it. */
 @Tag("integration")
@@ -45,9 +42,7 @@ class RestoreRehearsalTest {
     private TestNode node;
     private final CountDownLatch release = new CountDownLatch(1);
     private final AtomicBoolean busy = new AtomicBoolean();
-    private final Logger logger = (Logger) LoggerFactory.getLogger("outrigger.backup");
-    private final Level level = logger.getLevel();
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final LogCapture log = LogCapture.at(Level.WARN);
 
     @BeforeEach
     void open() throws IOException {
@@ -57,15 +52,11 @@ class RestoreRehearsalTest {
                                 .throttle(Throttle.unless(busy::get)))
                 .start();
         node.tables.allowRehearsals();
-        log.start();
-        logger.setLevel(Level.WARN);
-        logger.addAppender(log);
     }
 
     @AfterEach
     void close() throws Exception {
-        logger.detachAppender(log);
-        logger.setLevel(level);
+        log.close();
         release.countDown();
         node.close();
     }
@@ -94,7 +85,7 @@ class RestoreRehearsalTest {
                 .contains("outrigger_backup_prove_failures_total 1", "outrigger_backup_proven_timestamp_seconds 0");
         assertThat(node.sidecar.gates).allMatch(gate -> gate.isOpen());
         assertThat(node.tables.leftovers()).isEmpty();
-        assertThat(List.copyOf(log.list))
+        assertThat(log.events())
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .contains("Backup b1 could not be proven. The node and its tables are not affected: " + error);
         return error;

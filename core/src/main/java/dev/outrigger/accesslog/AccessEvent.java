@@ -2,6 +2,7 @@ package dev.outrigger.accesslog;
 
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
+import dev.outrigger.log.LogQueue;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.event.Level;
@@ -35,7 +36,7 @@ public record AccessEvent(
     private static final Log LOG = Log.of("outrigger.access");
     private static final int INTERNAL_ERROR = 500;
 
-    /** Returns whether the level of an event is enabled. If not, the caller need not create the event. */
+    /** Returns whether the level of an event may be enabled. If not, the caller need not create the event. */
     public static boolean isEnabled(boolean probe, Outcome outcome, int status) {
         return LOG.isEnabled(level(probe, outcome, status));
     }
@@ -47,8 +48,12 @@ public record AccessEvent(
         return outcome == Outcome.OK ? Level.INFO : status == INTERNAL_ERROR ? Level.ERROR : Level.WARN;
     }
 
-    /** Writes the line. Called only by {@link AsyncLogWriter}. */
-    void write() {
+    /** Hands the event to the log thread, or drops it if too many wait. Does not block. */
+    public void log() {
+        LogQueue.addAccess(this::write);
+    }
+
+    private void write() {
         LogEntry event = caller.addTo(LogEntry.at(LOG, level(probe, outcome, status.orElse(0))))
                 .with("method", method)
                 .with("route", route);

@@ -2,12 +2,15 @@ package dev.outrigger.accesslog;
 
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
+import dev.outrigger.log.LogQueue;
 import dev.outrigger.log.LogText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One phase of a request that changes something, written as one line of the log {@code outrigger.audit} with the level INFO. The line
@@ -53,8 +56,16 @@ public record AuditEvent(
         private final String label = name().toLowerCase(Locale.ROOT);
     }
 
-    /** Writes the line. Called only by {@link AsyncLogWriter}. */
-    void write() {
+    /**
+     * Hands the event to the log thread. Does not block, and never drops it.
+     *
+     * @return completes when the queue has room for the event, for which its request waits: no change is made without an audit event
+     */
+    public CompletionStage<@Nullable Void> log() {
+        return LogQueue.addAudit(this::write);
+    }
+
+    private void write() {
         LogEntry event = LogEntry.info(LOG).with("phase", phase.label).with("time", TIME.format(time));
         caller.addTo(event).with("method", method).with("route", route).with("path", LogText.sanitize(path));
         subject.addTo(event);

@@ -13,22 +13,20 @@ import org.slf4j.event.Level;
  */
 public final class LogEntry {
 
-    private static final LogEntry DISABLED = new LogEntry(null, Level.TRACE);
-
-    private final @Nullable Log log;
+    private final Log log;
     private final Level level;
     private final List<String> keys = new ArrayList<>();
     private final List<@Nullable Object> values = new ArrayList<>();
     private @Nullable Throwable cause;
 
-    private LogEntry(@Nullable Log log, Level level) {
+    private LogEntry(Log log, Level level) {
         this.log = log;
         this.level = level;
     }
 
-    /** Begins an event. Costs nothing where the level is off. */
+    /** Begins an event. For a frequent one, ask {@link Log#isEnabled} first. */
     public static LogEntry at(Log log, Level level) {
-        return log.isEnabled(level) ? new LogEntry(log, level) : DISABLED;
+        return new LogEntry(log, level);
     }
 
     public static LogEntry info(Log log) {
@@ -43,20 +41,19 @@ public final class LogEntry {
         return at(log, Level.ERROR);
     }
 
-    /** Adds a pair. A text cannot add a line, since its control characters are replaced. */
+    /**
+     * Adds a pair. A text cannot add a line, since its control characters are replaced. Another value must not change any more, since the log
+     * thread reads it.
+     */
     public LogEntry with(String key, @Nullable Object value) {
-        if (log != null) {
-            keys.add(key);
-            values.add(value instanceof String text ? LogText.onOneLine(text) : value);
-        }
+        keys.add(key);
+        values.add(value instanceof String text ? LogText.onOneLine(text) : value);
         return this;
     }
 
     /** Sets the exception that is logged with its stack. */
     public LogEntry cause(@Nullable Throwable newCause) {
-        if (log != null) {
-            cause = newCause;
-        }
+        cause = newCause;
         return this;
     }
 
@@ -65,11 +62,17 @@ public final class LogEntry {
         return cause;
     }
 
+    List<String> keys() {
+        return keys;
+    }
+
+    List<@Nullable Object> values() {
+        return values;
+    }
+
     /** Logs the event. */
     public void log(String message) {
-        if (log != null) {
-            log.log(this, level, LogText.onOneLine(message), keys, values);
-        }
+        log.log(level, message, this);
     }
 
     String withPairs(String message) {

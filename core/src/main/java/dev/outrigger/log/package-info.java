@@ -1,4 +1,4 @@
-/** Log events with key-value pairs, on slf4j 1.7 and 2. */
+/** Log events with key-value pairs, on slf4j 1.7 and 2, and the one thread that writes them. */
 @NullMarked
 package dev.outrigger.log;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.log.Log;
+import dev.outrigger.log.LogQueue;
 import dev.outrigger.secrets.KeystoreContent.StoredSecret;
 import dev.outrigger.secrets.SecretStoreException.Reason;
 import java.nio.file.Path;
@@ -254,6 +255,7 @@ public final class Keystore implements SecretStore, AutoCloseable {
             lock.unlock();
         }
         refreshThread.stop(CLOSE_TIMEOUT);
+        LogQueue.flush();
     }
 
     /** Returns the path of the file, and nothing of its content. */

@@ -2,8 +2,12 @@ package dev.outrigger.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
+import dev.outrigger.testing.Timeouts;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,7 +20,7 @@ class LogTest {
 
     @Test
     void whatTheLogOfTheHostThrowsIsCountedOnly() {
-        long before = Log.failures();
+        long before = LogQueue.failures();
         events.beforeAppend(() -> {
             throw new OutOfMemoryError("on purpose");
         });
@@ -25,7 +29,44 @@ class LogTest {
         events.beforeAppend(() -> {});
         log.info("still logged");
         assertThat(events.lines()).containsExactly("INFO still logged");
-        assertThat(Log.failures()).isEqualTo(before + 2);
+        assertThat(LogQueue.failures()).isEqualTo(before + 2);
+    }
+
+    @Test
+    void withoutALeaseEventsAreWrittenByAThreadThatThenEnds() {
+        Queue<Thread> writers = new ConcurrentLinkedQueue<>();
+        events.beforeAppend(() -> writers.add(Thread.currentThread()));
+        log.info("alone");
+        await().until(() -> !writers.isEmpty() && !writers.element().isAlive());
+        assertThat(writers.element().getName()).isEqualTo("outrigger-log");
+    }
+
+    @Test
+    void aLeaseKeepsTheThreadAsleepWithoutATimerAndEndsIt() {
+        Queue<Thread> writers = new ConcurrentLinkedQueue<>();
+        events.beforeAppend(() -> writers.add(Thread.currentThread()));
+        LogQueue.Lease lease = LogQueue.lease();
+        try (lease) {
+            log.info("first");
+            await().until(() -> !writers.isEmpty() && writers.element().getState() == Thread.State.WAITING);
+            log.info("last");
+        }
+        assertThat(writers).hasSize(2).containsOnly(writers.element()).noneMatch(Thread::isAlive);
+    }
+
+    @Test
+    void aLevelThatIsOffIsRememberedSoThatItsEventsCostNothing() {
+        log.debug("asks");
+        assertThat(events.lines()).isEmpty();
+        assertThat(log.isEnabled(org.slf4j.event.Level.DEBUG)).isFalse();
+    }
+
+    @Test
+    void anInterruptedThreadStillWaitsForItsEvents() {
+        Thread.currentThread().interrupt();
+        log.info("last");
+        assertThat(LogQueue.flush(Timeouts.WAIT)).isTrue();
+        assertThat(Thread.interrupted()).isTrue();
     }
 
     @Test

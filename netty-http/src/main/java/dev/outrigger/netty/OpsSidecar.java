@@ -1,11 +1,10 @@
 package dev.outrigger.netty;
 
-import dev.outrigger.accesslog.AsyncLogWriter;
 import dev.outrigger.file.internal.FileWatch;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.internal.HealthMonitor;
-import dev.outrigger.http.Lane;
 import dev.outrigger.log.Log;
+import dev.outrigger.log.LogQueue;
 import dev.outrigger.netty.internal.server.SidecarServer;
 import dev.outrigger.netty.internal.server.WorkerPools;
 import dev.outrigger.ops.Registrar.ShutdownHook;
@@ -68,7 +67,7 @@ public final class OpsSidecar implements AutoCloseable {
             SidecarServer server,
             WorkerPools workerPools,
             ClusterModule cluster,
-            AsyncLogWriter logWriter,
+            LogQueue.Lease logLease,
             FileWatch fileWatch,
             Optional<RunRecorder> runRecorder,
             SidecarContext context,
@@ -161,8 +160,8 @@ public final class OpsSidecar implements AutoCloseable {
 
     /**
      * Closes the sidecar, and returns when that is done. It drains; keeps answering during the delay, so that load balancers notice; runs
-     * the host's shutdown hooks; waits up to 5 s for requests in flight; and closes the port last. A second call waits for the first, at most
-     * 10 s longer than its own delay, except in a shutdown hook. An interrupt of the caller ends the delay early, and has no other effect.
+     * the host's shutdown hooks; waits up to 5 s for requests in flight; closes the port; and waits up to 2 s for the log.
+     * A second call waits for the first, at most 10 s longer than its own delay, except in a shutdown hook. An interrupt of the caller ends the delay early, and has no other effect.
      *
      * <p>A handler must not wait for the end of its own request. There, and elsewhere on the event loop, this returns at once, and a thread
      * {@code outrigger-close} does the work.
@@ -187,13 +186,8 @@ public final class OpsSidecar implements AutoCloseable {
             return;
         }
         attempt(this::drain);
-        // On another thread, since a log that blocks must not keep the port open.
-        attempt(() -> parts.workerPools
-                .of(Lane.OPS)
-                .execute(() -> LOG.info(
-                        "{}: the sidecar drains for {} ms",
-                        parts.context.nodeId(),
-                        TimeUnit.MILLISECONDS.convert(delay))));
+        attempt(() -> LOG.info(
+                "{}: the sidecar drains for {} ms", parts.context.nodeId(), TimeUnit.MILLISECONDS.convert(delay)));
         boolean interrupted = sleepUntilInterrupted(delay);
         attempt(() -> parts.cluster.close(IN_FLIGHT_TIMEOUT));
         runShutdownHooks();
@@ -202,8 +196,8 @@ public final class OpsSidecar implements AutoCloseable {
         attempt(parts.fileWatch::close);
         attempt(parts.monitor::close);
         parts.verdictNotifiers.forEach(notifier -> attempt(notifier::close));
-        attempt(parts.logWriter::close);
         attempt(() -> parts.runRecorder.ifPresent(RunRecorder::close));
+        attempt(parts.logLease::close);
         closed.countDown();
         if (interrupted) {
             Thread.currentThread().interrupt();

@@ -1,6 +1,5 @@
 package dev.outrigger.netty;
 
-import dev.outrigger.accesslog.AsyncLogWriter;
 import dev.outrigger.accesslog.ClientTable;
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.file.WatchedResource;
@@ -13,7 +12,7 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.http.internal.RouteTable;
-import dev.outrigger.log.Log;
+import dev.outrigger.log.LogQueue;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.internal.MetricsCollector;
@@ -40,6 +39,7 @@ import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.admin.ClientRoutes;
 import dev.outrigger.ops.admin.FileMetrics;
+import dev.outrigger.ops.admin.LogMetrics;
 import dev.outrigger.ops.admin.OpenApiRoute;
 import dev.outrigger.ops.admin.RecordingRoute;
 import dev.outrigger.ops.admin.RegistryRoute;
@@ -80,8 +80,7 @@ final class SidecarAssembly {
     private final List<OpenListener> listeners;
     private final List<TlsSource> tlsSources;
     private final List<WatchedResource> watchedFiles;
-    private final AsyncLogWriter logWriter = new AsyncLogWriter();
-    private final WorkerPools workerPools = new WorkerPools(logWriter);
+    private final WorkerPools workerPools = new WorkerPools();
     private final ClusterModule cluster;
     private final RequestMetrics requestMetrics;
 
@@ -125,6 +124,7 @@ final class SidecarAssembly {
             }
         } catch (RuntimeException | Error e) {
             start.close();
+            LogQueue.flush();
             throw e;
         }
         sidecar.runStartHooks(config.startHooks);
@@ -163,7 +163,7 @@ final class SidecarAssembly {
         List<ListenerConfig> listenerConfigs =
                 listenerConfigs(health, context, runRecorder.flatMap(RunRecorder::previous));
         monitor.start(); // The first checks run while the event loop is still being opened.
-        SidecarServer server = SidecarServer.bind(listenerConfigs, listenerStart.channel(), health::tick, logWriter);
+        SidecarServer server = SidecarServer.bind(listenerConfigs, listenerStart.channel(), health::tick);
         FileWatch fileWatch = new FileWatch(watchedFiles, FILE_INTERVAL);
         try {
             fileWatch.start();
@@ -184,7 +184,7 @@ final class SidecarAssembly {
                 server,
                 workerPools,
                 cluster,
-                logWriter,
+                LogQueue.lease(),
                 fileWatch,
                 runRecorder,
                 context,
@@ -205,7 +205,6 @@ final class SidecarAssembly {
         RequestIds requestIds = new RequestIds();
         RateLimitedWarnings warnings = new RateLimitedWarnings(clock);
         RequestRecorder recorder = new RequestRecorder(
-                logWriter,
                 config.clientStatsEnabled ? Optional.of(clientTable) : Optional.empty(),
                 requestMetrics,
                 clock,
@@ -277,17 +276,7 @@ final class SidecarAssembly {
                             "Whether the secrets' last good content is in use, since the store cannot be read: 1 if so.",
                             () -> areSecretsStale() ? 1 : 0))));
         }
-        sources.add(MetricsSource.of(
-                "trace",
-                List.of(
-                        MetricFamily.counter(
-                                prefix + "_access_events_dropped_total",
-                                "Events of the access log that were dropped because it was not written fast enough.",
-                                logWriter::dropped),
-                        MetricFamily.counter(
-                                prefix + "_log_failures_total",
-                                "Events that were lost because the log of the host threw an exception.",
-                                Log::failures))));
+        sources.add(LogMetrics.of(prefix));
         if (!tlsSources.isEmpty()) {
             sources.add(MetricsSource.of(
                     "tls",

@@ -11,7 +11,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.http.auth.CertificateAuth;
-import dev.outrigger.log.Log;
+import dev.outrigger.log.LogQueue;
 import dev.outrigger.netty.internal.server.LogCapture;
 import dev.outrigger.netty.internal.server.TestCertificates;
 import dev.outrigger.secrets.SecretValue;
@@ -243,12 +243,12 @@ final class ClusterStatusTest {
         AtomicBoolean full = new AtomicBoolean();
         OpsSidecarBuilder n3 = withCheck("disk", CheckOptions.readiness(), full);
         startWithoutFault(cluster.builder("n1", 0, 1, 2, 3, 4, 5), n3, "http");
-        long failures = Log.failures();
+        long failures = LogQueue.failures();
         log.beforeAppend(() -> {
             throw new AssertionError("the log throws");
         });
         full.set(true);
-        await().until(() -> Log.failures() > failures);
+        await().until(() -> LogQueue.failures() > failures);
         awaitStatus("n1", message("degraded", "n3: Not well: disk"));
         full.set(false);
         awaitOnAnotherNode("throwing log appender");

@@ -5,17 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
+import dev.outrigger.netty.internal.server.LogCapture;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import java.time.Duration;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** A host that shuts down its event loops before it closes the sidecar. */
 final class EndedEventLoopTest {
@@ -44,33 +39,20 @@ final class EndedEventLoopTest {
 
     @Test
     void aRunningSidecarWarnsOnceAndCloses() {
-        Logger logger = (Logger) LoggerFactory.getLogger("outrigger.sidecar");
-        Queue<String> problems = new ConcurrentLinkedQueue<>();
-        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
-            @Override
-            protected void append(ILoggingEvent event) {
-                if (event.getLevel().isGreaterOrEqual(Level.WARN)) {
-                    problems.add(event.getFormattedMessage());
-                }
-            }
-        };
-        appender.start();
-        logger.addAppender(appender);
-        logger.setLevel(Level.WARN);
-        try (OpsSidecar sidecar = builder().start()) {
+        try (LogCapture log = LogCapture.of("outrigger", Level.WARN);
+                LogCapture netty = LogCapture.of("io.netty", Level.WARN);
+                OpsSidecar sidecar = builder().start()) {
             String address = sidecar.address().toString();
             shutDown();
-            await().until(() -> !problems.isEmpty());
+            await().until(() -> !log.lines().isEmpty());
             sidecar.drain();
             sidecar.close();
             sidecar.drain();
-            assertThat(problems)
+            assertThat(log.lines())
                     .singleElement()
                     .asString()
-                    .startsWith("The sidecar no longer answers at " + address + ", since the host has shut down");
-        } finally {
-            logger.detachAppender(appender);
-            logger.setLevel(null);
+                    .startsWith("WARN The sidecar no longer answers at " + address + ", since the host has shut down");
+            assertThat(netty.lines()).isEmpty();
         }
     }
 }

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.netty.internal.server.LogCapture;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Timeouts;
 import io.netty.channel.EventLoopGroup;
@@ -28,9 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +36,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.LoggerFactory;
 
 final class LifecycleTest {
 
@@ -301,10 +296,10 @@ final class LifecycleTest {
     }
 
     @Test
-    void withoutChecksTheSidecarHasTwoThreads() {
+    void withoutChecksTheSidecarHasThreeThreads() {
         try (OpsSidecar sidecar = builder().start()) {
             assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(200);
-            assertThat(threads()).containsExactly("outrigger-loop", "outrigger-monitor");
+            assertThat(threads()).containsExactly("outrigger-log", "outrigger-loop", "outrigger-monitor");
         }
     }
 
@@ -329,25 +324,12 @@ final class LifecycleTest {
 
     @Test
     void startLogsTheAddressAndCloseTheDrain() {
-        Logger logger = (Logger) LoggerFactory.getLogger("outrigger.sidecar");
-        Queue<String> lines = new ConcurrentLinkedQueue<>();
-        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
-            @Override
-            protected void append(ILoggingEvent event) {
-                lines.add(event.getLevel() + " " + event.getFormattedMessage());
-            }
-        };
-        appender.start();
-        logger.addAppender(appender);
-        logger.setLevel(Level.INFO);
-        try (OpsSidecar sidecar = builder().start()) {
+        try (LogCapture log = LogCapture.of("outrigger.sidecar", Level.INFO);
+                OpsSidecar sidecar = builder().start()) {
             int port = sidecar.address().getPort();
-            assertThat(lines).containsExactly("INFO node-1: the sidecar listens on 127.0.0.1:" + port);
+            assertThat(log.lines()).containsExactly("INFO node-1: the sidecar listens on 127.0.0.1:" + port);
             sidecar.close(Duration.ofMillis(20));
-            await().untilAsserted(() -> assertThat(lines).contains("INFO node-1: the sidecar drains for 20 ms"));
-        } finally {
-            logger.detachAppender(appender);
-            logger.setLevel(null);
+            assertThat(log.lines()).contains("INFO node-1: the sidecar drains for 20 ms");
         }
     }
 }

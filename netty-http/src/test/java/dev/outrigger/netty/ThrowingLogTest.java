@@ -14,6 +14,8 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +27,7 @@ import org.slf4j.Marker;
 class ThrowingLogTest {
 
     private final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    private final Set<String> callers = ConcurrentHashMap.newKeySet();
     private final TurboFilter throwing = new TurboFilter() {
         @Override
         public FilterReply decide(
@@ -35,6 +38,7 @@ class ThrowingLogTest {
                 Object @Nullable [] arguments,
                 @Nullable Throwable cause) {
             if (logger.getName().startsWith("outrigger")) {
+                callers.add(Thread.currentThread().getName());
                 throw new NoSuchMethodError("on purpose");
             }
             return FilterReply.NEUTRAL;
@@ -53,7 +57,7 @@ class ThrowingLogTest {
     }
 
     @Test
-    void eachRequestStillGetsItsAnswer() throws Exception {
+    void eachRequestStillGetsItsAnswerAndOnlyTheLogThreadCallsTheLog() throws Exception {
         try (OpsSidecar sidecar = OpsSidecar.builder("node-1")
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
@@ -71,5 +75,6 @@ class ThrowingLogTest {
                         .isEqualTo(200);
             }
         }
+        assertThat(callers).containsExactly("outrigger-log");
     }
 }

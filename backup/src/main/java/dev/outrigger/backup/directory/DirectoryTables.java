@@ -15,6 +15,7 @@ import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.log.Log;
+import dev.outrigger.log.LogQueue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -143,6 +144,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             lock.get().close();
         }
         guard.release();
+        LogQueue.flush();
     }
 
     private TableExchange exchange(RestoreId restore, TableName table) throws IOException {
@@ -332,6 +334,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         }
         FileTree.delete(removed);
         guard.release();
+        LogQueue.flush();
     }
 
     @Override

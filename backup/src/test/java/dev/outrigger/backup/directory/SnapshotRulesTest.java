@@ -11,9 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import dev.outrigger.backup.LogCapture;
 import dev.outrigger.backup.TmpfsMount;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableLayout;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Which files a snapshot links, which it copies, and for which it closes their table. */
 @EnabledOnOs(OS.LINUX)
@@ -190,23 +188,15 @@ class SnapshotRulesTest {
 
     @Test
     void theLogSaysOnceWhyATableWasClosed() throws Exception {
-        Logger logger = (Logger) LoggerFactory.getLogger("outrigger.backup");
-        Level level = logger.getLevel();
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.setLevel(Level.INFO);
-        logger.addAppender(log);
-        try (DirectoryTables tables = locking().open()) {
+        LogCapture log = LogCapture.at(Level.INFO);
+        try (log; DirectoryTables tables = locking().open()) {
             for (int i = 0; i < 2; i++) {
                 host.openFile(FILE, WRITE);
                 tables.snapshot(ORDERS).orElseThrow().close();
             }
-        } finally {
-            logger.detachAppender(log);
-            logger.setLevel(level);
         }
         assertThat(host.closings).isEqualTo(2);
-        assertThat(log.list.stream()
+        assertThat(log.events().stream()
                         .map(ILoggingEvent::getFormattedMessage)
                         .filter(line -> line.contains("was closed")))
                 .singleElement()

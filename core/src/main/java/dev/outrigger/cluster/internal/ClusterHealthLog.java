@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Logs what is wrong elsewhere in the cluster, when that changes. It is a background check of its own, so that a log that blocks
- * stops nothing else.
+ * Logs what is wrong elsewhere in the cluster, when that changes. It is a background check of its own.
  *
  * <p>Called by one thread at a time.
  */

@@ -246,7 +246,7 @@ public final class HealthMonitor implements AutoCloseable {
         for (TimedCall<?> call : starts) {
             call.submitTo(executor);
         }
-        log.write(changes, executor);
+        log.write(changes);
         return wait;
     }
 
@@ -316,7 +316,7 @@ public final class HealthMonitor implements AutoCloseable {
             }
             changes = publish(report.heartbeat());
         }
-        log.write(changes, executor);
+        log.write(changes);
     }
 
     private List<Transition> publish(long heartbeat) {

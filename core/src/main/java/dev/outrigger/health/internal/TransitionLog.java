@@ -2,25 +2,14 @@ package dev.outrigger.health.internal;
 
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
-/** Logs status changes on a check thread, so that a blocked logger does not block the monitor. */
-final class TransitionLog implements Runnable {
+/** Logs status changes. */
+final class TransitionLog {
 
     private static final Log LOG = Log.of("outrigger.health");
-    private static final int MAX_QUEUED = 256;
 
     private final String member;
-
-    /** Guarded by itself. */
-    private final Queue<Transition> queue = new ArrayDeque<>();
-
-    /** Whether a thread is writing. Guarded by {@code queue}. */
-    private boolean writing;
 
     /**
      * @param member the name of this node
@@ -29,24 +18,11 @@ final class TransitionLog implements Runnable {
         this.member = member;
     }
 
-    void write(List<Transition> transitions, Executor executor) {
-        if (isAnyEnabled(transitions) && offer(transitions)) {
-            try {
-                executor.execute(this);
-            } catch (RuntimeException | Error rejected) {
-                run(); // The process has no thread left, and may be killed for that: the log must say so now.
-            }
-        }
-    }
-
-    @Override
-    public void run() {
+    void write(List<Transition> transitions) {
         try {
-            for (Transition next = take(); next != null; next = take()) {
-                write(next);
-            }
+            transitions.forEach(this::write);
         } catch (OutOfMemoryError e) {
-            stopWriting(); // The next change starts another writer.
+            // The report is published, which matters more.
         }
     }
 
@@ -60,46 +36,9 @@ final class TransitionLog implements Runnable {
                 .log(message(member, change));
     }
 
-    private static boolean isAnyEnabled(List<Transition> transitions) {
-        for (Transition transition : transitions) {
-            if (LOG.isEnabled(transition.level())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Returns a text such as {@code node-1: check:disk is unhealthy: read-only}. */
     static String message(String member, Transition change) {
         String message = member + ": " + change.subject() + " is " + change.to();
         return change.explanation().isEmpty() ? message : message + ": " + change.explanation();
-    }
-
-    /** Adds the changes to the queue. Returns whether the caller must start a writer. */
-    private boolean offer(List<Transition> transitions) {
-        synchronized (queue) {
-            for (Transition transition : transitions) {
-                if (queue.size() < MAX_QUEUED) {
-                    queue.add(transition);
-                }
-            }
-            boolean idle = !writing;
-            writing = true;
-            return idle;
-        }
-    }
-
-    private @Nullable Transition take() {
-        synchronized (queue) {
-            Transition next = queue.poll();
-            writing = next != null;
-            return next;
-        }
-    }
-
-    private void stopWriting() {
-        synchronized (queue) {
-            writing = false;
-        }
     }
 }

@@ -22,7 +22,6 @@ import dev.outrigger.shard.ShardProvider;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -51,7 +50,6 @@ public final class HealthRoutes {
     private static final Log LOG = Log.of("outrigger.health");
 
     private final String nodeId;
-    private final Executor lane;
     private final HealthJson healthJson;
     private final ProbeResponseCache responseCache;
     private final LongPolls longPolls;
@@ -64,7 +62,6 @@ public final class HealthRoutes {
     private HealthRoutes(
             String nodeId, HealthMonitor monitor, Executor lane, EventLoopScheduler loop, LongSupplier nanoTime) {
         this.nodeId = nodeId;
-        this.lane = lane;
         this.healthJson = new HealthJson(nodeId);
         this.responseCache = new ProbeResponseCache(monitor, healthJson);
         this.longPolls = new LongPolls(responseCache, loop);
@@ -148,12 +145,13 @@ public final class HealthRoutes {
         responseCache.tick();
         shardListCache.tick();
         HealthReport report = responseCache.latest().report();
-        if (report.monitor() != monitorState && executeOnLane(() -> logMonitor(report))) {
+        if (report.monitor() != monitorState) {
+            logMonitor(report);
             monitorState = report.monitor();
         }
     }
 
-    /** Logs what the monitor cannot log itself. Not on the event loop, since the log may block. */
+    /** Logs what the monitor cannot log itself. */
     private void logMonitor(HealthReport report) {
         String reason =
                 "monitor_stalled: " + Explanation.of(report, "monitor_stalled").text();
@@ -175,16 +173,6 @@ public final class HealthRoutes {
             ProbeResponses.first(report, healthJson);
             HealthText.ready("ready", report, DetailLevel.FULL, report.warnings());
             HealthText.health("health", report, DetailLevel.FULL, report.warnings());
-        }
-    }
-
-    /** Returns false if the sidecar is being closed, or the process has no thread left; the next tick tries again. */
-    private boolean executeOnLane(Runnable task) {
-        try {
-            lane.execute(task);
-            return true;
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
-            return false;
         }
     }
 

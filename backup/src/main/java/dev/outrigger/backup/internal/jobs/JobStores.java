@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.restore.FilePlanStore;
 import dev.outrigger.backup.internal.restore.MonitoredPlanStore;
 import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.log.LogQueue;
 import dev.outrigger.task.internal.FileTaskStore;
 import dev.outrigger.task.internal.TaskStore;
 import dev.outrigger.task.internal.TaskStoreException;
@@ -56,9 +57,11 @@ public record JobStores(TaskStore tasks, MonitoredPlanStore plans) implements Au
         }
     }
 
+    /** The last step of closing the backups, also after a start that failed. So it waits for their log events too. */
     @Override
     public void close() {
         tasks.close();
         plans.close();
+        LogQueue.flush();
     }
 }

@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import dev.outrigger.backup.LogCapture;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.VerificationName;
@@ -26,7 +25,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Results of verifications, which all nodes at a location share. Each client of the store stands for a process. */
 class BackupVerifierTest {
@@ -241,20 +239,12 @@ class BackupVerifierTest {
 
     @Test
     void damageIsAWarningThatNamesBackupAndFile() {
-        Logger logger = (Logger) LoggerFactory.getLogger("outrigger.backup");
-        ListAppender<ILoggingEvent> events = new ListAppender<>();
-        events.start();
-        Level level = logger.getLevel();
-        logger.setLevel(Level.WARN);
-        logger.addAppender(events);
-        try {
+        LogCapture log = LogCapture.at(Level.WARN);
+        try (log) {
             damage();
             verify(location.store);
-        } finally {
-            logger.detachAppender(events);
-            logger.setLevel(level);
         }
-        assertThat(events.list)
+        assertThat(log.events())
                 .filteredOn(event -> event.getLevel() == Level.WARN)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .anyMatch(line -> line.startsWith("Backup b1: file " + ARCHIVE + " is corrupt: "));

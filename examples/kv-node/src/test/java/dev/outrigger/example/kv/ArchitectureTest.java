@@ -69,7 +69,7 @@ class ArchitectureTest {
                 backup.internal.manifest backup.internal.restore backup.internal.transfer backup.spi
             cluster: backup backup.peer backup.internal.cluster backup.internal.restore backup.spi cluster.internal netty ops ops.cluster ops.health
             cluster.internal: cluster netty ops.cluster ops.health
-            concurrent: accesslog backup backup.internal.cluster backup.internal.jobs file.internal health.internal ops.health secrets task.internal
+            concurrent: backup backup.internal.cluster backup.internal.jobs file.internal health.internal ops.health secrets task.internal
             file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
             file.internal: backup.directory backup.internal.restore backup.store http.auth netty netty.internal.server netty.internal.tls \
                 ops.health secrets task.internal
@@ -85,7 +85,7 @@ class ArchitectureTest {
             library: backup netty
             log: accesslog backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.restore backup.internal.transfer backup.store cluster.internal concurrent file.internal health.internal metrics.internal netty netty.internal.dispatch \
-                netty.internal.server ops ops.cluster ops.health ops.scrape secrets task.internal
+                netty.internal.server ops ops.admin ops.cluster ops.health ops.scrape secrets task.internal
             metrics: backup backup.internal.jobs metrics.internal netty ops ops.admin ops.cluster ops.health ops.jobs
             metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape
             netty: netty.internal.server
@@ -210,6 +210,28 @@ class ArchitectureTest {
         onlyIn("dev.outrigger.backup.internal.archive..", "com.github.luben..");
         onlyIn("dev.outrigger.backup.internal.archive..", "org.apache.commons..");
         onlyIn("dev.outrigger.backup.store..", "software.amazon..");
+    }
+
+    /** Any call of a logger can block. The methods of LogThread are called with the current thread as their object. */
+    @Test
+    void onlyTheLogThreadCallsALogger() {
+        String thread = "dev.outrigger.log.LogThread";
+        holds(noClasses()
+                .that(arePublished())
+                .and()
+                .haveNameNotMatching(thread + "|dev.outrigger.log.KeyValueLogger")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("org.slf4j.(?!event.Level).*|java.util.logging.*|java.lang.System.Logger.*"
+                        + "|io.netty.util.internal.logging.*|dev.outrigger.log.KeyValueLogger"));
+        JavaClass logThread = OURS.get(thread);
+        assertThat(logThread.getMethodCallsToSelf())
+                .filteredOn(call -> !call.getOriginOwner().equals(logThread))
+                .isNotEmpty()
+                .allMatch(call -> call.getOriginOwner().getSimpleName().equals("Log"));
+        assertThat(logThread.getConstructorCallsToSelf())
+                .allMatch(call -> call.getOriginOwner().getSimpleName().equals("LogQueue"));
+        assertThat(logThread.getFieldsWithTypeOfSelf()).isEmpty();
     }
 
     @Test

@@ -5,6 +5,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.outrigger.log.Log;
+import dev.outrigger.log.LogQueue;
+import dev.outrigger.testing.Timeouts;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.slf4j.LoggerFactory;
@@ -31,14 +34,17 @@ final class CapturedLog implements AutoCloseable {
         appender.start();
         root.addAppender(appender);
         root.setLevel(Level.TRACE);
+        Log.forgetLevels();
     }
 
     String text() {
+        LogQueue.flush(Timeouts.WAIT);
         return String.join("", lines);
     }
 
     @Override
     public void close() {
+        LogQueue.flush(Timeouts.WAIT);
         root.setLevel(before);
         root.detachAppender(appender);
         appender.stop();

@@ -1,7 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.accesslog.AccessEvent;
-import dev.outrigger.accesslog.AsyncLogWriter;
 import dev.outrigger.accesslog.AuditEvent;
 import dev.outrigger.accesslog.CallerInfo;
 import dev.outrigger.accesslog.ClientStats;
@@ -39,26 +38,22 @@ public final class RequestRecorder {
 
     private static final byte[] NO_USER_AGENT = new byte[0];
 
-    private final AsyncLogWriter logWriter;
     private final @Nullable ClientTable clients;
     private final MeteredRoute unmatched;
     private final CachedClock clock;
     private final InstantSource wallClock;
 
     /**
-     * @param logWriter writes the events
      * @param clients the statistics of clients, with routes in the order of {@link #templates}; empty if they are disabled
      * @param metrics counts the requests that match no route
      * @param clock the clock of the event loop
      * @param wallClock the clock for audit events, which need milliseconds
      */
     public RequestRecorder(
-            AsyncLogWriter logWriter,
             Optional<ClientTable> clients,
             RequestMetrics metrics,
             CachedClock clock,
             InstantSource wallClock) {
-        this.logWriter = logWriter;
         this.clients = clients.orElse(null);
         this.unmatched = new MeteredRoute(MeteredRoute.UNMATCHED, 0, metrics.meter(MeteredRoute.UNMATCHED));
         this.clock = clock;
@@ -97,7 +92,7 @@ public final class RequestRecorder {
         RequestNotes notes = head.notesOrNull();
         boolean probe = exchange.isProbe() || (notes != null && notes.isPeriodic());
         if (AccessEvent.isEnabled(probe, outcome, status)) {
-            logWriter.logAccess(new AccessEvent(
+            new AccessEvent(
                     probe,
                     caller(head),
                     exchange.method().label(),
@@ -106,7 +101,7 @@ public final class RequestRecorder {
                     status > 0 ? OptionalInt.of(status) : OptionalInt.empty(),
                     outcome,
                     nanos,
-                    exchange.responseBytes()));
+                    exchange.responseBytes()).log();
         }
         ClientTable table = clients;
         if (table == null) {
@@ -136,7 +131,7 @@ public final class RequestRecorder {
         Outcome outcome = Outcome.of(status);
         unmatched.meter().record(Method.UNKNOWN.ordinal(), status, nanos);
         if (AccessEvent.isEnabled(false, outcome, status)) {
-            logWriter.logAccess(new AccessEvent(
+            new AccessEvent(
                     false,
                     new CallerInfo(requestId, Optional.empty(), peer.toString(), Optional.empty()),
                     Method.UNKNOWN.label(),
@@ -145,7 +140,7 @@ public final class RequestRecorder {
                     OptionalInt.of(status),
                     outcome,
                     nanos,
-                    bytes));
+                    bytes).log();
         }
         ClientTable table = clients;
         if (table != null) {
@@ -181,7 +176,7 @@ public final class RequestRecorder {
      */
     CompletionStage<@Nullable Void> audit(
             AuditEvent.Phase phase, RequestHead head, String template, OptionalInt status) {
-        return logWriter.logAudit(new AuditEvent(
+        return new AuditEvent(
                 phase,
                 wallClock.instant(),
                 caller(head),
@@ -189,7 +184,7 @@ public final class RequestRecorder {
                 template,
                 head.path(),
                 subject(head.notesOrNull()),
-                status));
+                status).log();
     }
 
     private static CallerInfo caller(RequestHead head) {

@@ -9,7 +9,6 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,18 +33,16 @@ public final class SidecarServer {
     private final EventLoop eventLoop;
     private final List<HttpListener> listeners;
     private final Runnable healthTick;
-    private final Executor logWriter;
 
     /** Used on the event loop only. */
     private final List<ScheduledFuture<?>> periodicTasks = new ArrayList<>();
 
     private SidecarServer(
-            EventLoopHolder eventLoopHolder, List<HttpListener> listeners, Runnable healthTick, Executor logWriter) {
+            EventLoopHolder eventLoopHolder, List<HttpListener> listeners, Runnable healthTick) {
         this.eventLoopHolder = eventLoopHolder;
         this.eventLoop = eventLoopHolder.eventLoop();
         this.listeners = listeners;
         this.healthTick = healthTick;
-        this.logWriter = logWriter;
     }
 
     /**
@@ -54,11 +51,10 @@ public final class SidecarServer {
      * @param listenerConfigs the first one has an IP address
      * @param first the channel for the first one
      * @param healthTick runs on the event loop twice per second; must not block
-     * @param logWriter writes what the event loop logs
      * @throws SidecarStartException if one of the addresses cannot be bound; then none is
      */
     public static SidecarServer bind(
-            List<ListenerConfig> listenerConfigs, ListenerChannel first, Runnable healthTick, Executor logWriter) {
+            List<ListenerConfig> listenerConfigs, ListenerChannel first, Runnable healthTick) {
         List<HttpListener> listeners = new ArrayList<>();
         EventLoopHolder eventLoopHolder = first.eventLoopHolder();
         EventLoop eventLoop = eventLoopHolder.eventLoop();
@@ -75,7 +71,7 @@ public final class SidecarServer {
             eventLoopHolder.close();
             throw e;
         }
-        SidecarServer server = new SidecarServer(eventLoopHolder, List.copyOf(listeners), healthTick, logWriter);
+        SidecarServer server = new SidecarServer(eventLoopHolder, List.copyOf(listeners), healthTick);
         Runnable start = server::startPeriodicTasks;
         eventLoop.execute(eventLoopHolder.ownedGroup().isPresent() ? new EventLoopRunner(eventLoop, start) : start);
         return server;
@@ -84,13 +80,11 @@ public final class SidecarServer {
     /** Starts the periodic tasks, or starts them again. Netty may lose one if it has no memory to put it into its queue. */
     private void startPeriodicTasks() {
         stopPeriodicTasks();
-        Log.deferOnThisThread(logWriter);
         periodicTasks.add(repeat(eventLoop, TICK_MILLIS, this::tick));
         periodicTasks.add(repeat(eventLoop, HEALTH_TICK_MILLIS, healthTick));
     }
 
     private void tick() {
-        Log.deferOnThisThread(logWriter); // Another server on this event loop may have ended that when it closed.
         listeners.forEach(HttpListener::tick);
     }
 
@@ -141,14 +135,12 @@ public final class SidecarServer {
             listeners.forEach(HttpListener::closeConnections);
         });
         if (!closed && !eventLoop.isShuttingDown()) {
-            // Perhaps what blocks it is the log.
-            logWriter.execute(
-                    () -> LOG.warn(
-                            "Connections may still be open: the event loop did not close them within 1 s. Perhaps a handler blocks it"));
+            LOG.warn(
+                    "Connections may still be open: the event loop did not close them within 1 s. Perhaps a handler blocks it");
         }
         // A shared event loop continues to run. This waits until it has closed the connections, which needs the worker
         // pools.
-        runOnEventLoop(CLOSE_TIMEOUT, Log::writeOnThisThread);
+        runOnEventLoop(CLOSE_TIMEOUT, () -> {});
         eventLoopHolder.close();
     }
 

@@ -1,8 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.log.Log;
 import dev.outrigger.ops.LaneExecutor;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -21,7 +19,6 @@ public final class WorkerPool implements LaneExecutor {
 
     private final ThreadPoolExecutor executor;
     private final int maxQueued;
-    private final Executor logWriter;
     private final AtomicInteger number = new AtomicInteger();
 
     private final class Worker extends Thread {
@@ -31,21 +28,12 @@ public final class WorkerPool implements LaneExecutor {
             setDaemon(true);
         }
 
-        /** A log that blocks would otherwise stop all routes of the lane, one error after the other. */
-        @Override
-        public void run() {
-            Log.deferOnThisThread(logWriter);
-            super.run();
-        }
-
         WorkerPool pool() {
             return WorkerPool.this;
         }
     }
 
-    /** @param logWriter writes what the threads log */
-    WorkerPool(String lane, int threads, int maxQueued, Executor logWriter) {
-        this.logWriter = logWriter;
+    WorkerPool(String lane, int threads, int maxQueued) {
         this.maxQueued = maxQueued;
         this.executor = new ThreadPoolExecutor(
                 threads,

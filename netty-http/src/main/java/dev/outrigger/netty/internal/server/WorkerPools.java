@@ -1,7 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.http.Lane;
-import java.util.concurrent.Executor;
 
 /** The worker pools of the lanes. Each lane has its own threads, so that one cannot block another. */
 public final class WorkerPools {
@@ -9,14 +8,8 @@ public final class WorkerPools {
     private static final int THREADS = 2;
     private static final int MAX_QUEUED = 64;
 
-    private final WorkerPool scrape;
-    private final WorkerPool ops;
-
-    /** @param logWriter writes what the threads log */
-    public WorkerPools(Executor logWriter) {
-        scrape = new WorkerPool("scrape", THREADS, MAX_QUEUED, logWriter);
-        ops = new WorkerPool("ops", THREADS, MAX_QUEUED, logWriter);
-    }
+    private final WorkerPool scrape = new WorkerPool("scrape", THREADS, MAX_QUEUED);
+    private final WorkerPool ops = new WorkerPool("ops", THREADS, MAX_QUEUED);
 
     /** Returns the pool of a lane; {@link Lane#LOOP} has none. */
     public WorkerPool of(Lane lane) {

@@ -1,6 +1,5 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.accesslog.AsyncLogWriter;
 import dev.outrigger.accesslog.AuditEvent;
 import dev.outrigger.accesslog.CallerInfo;
 import dev.outrigger.accesslog.ClientTable;
@@ -12,6 +11,7 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.RouteTable;
+import dev.outrigger.log.LogQueue;
 import dev.outrigger.metrics.internal.RequestMetrics;
 import dev.outrigger.netty.internal.dispatch.AccessControl;
 import dev.outrigger.netty.internal.dispatch.AddressFilter;
@@ -65,8 +65,7 @@ public final class TestServer implements AutoCloseable {
 
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final AsyncLogWriter logWriter = new AsyncLogWriter();
-    private final WorkerPools workerPools = new WorkerPools(logWriter);
+    private final WorkerPools workerPools = new WorkerPools();
     private final ConnectionRegistry connections;
     private final ClientTable clients;
     private final CachedClock clock = new CachedClock(nanos::get, InstantSource.fixed(NOW));
@@ -94,13 +93,12 @@ public final class TestServer implements AutoCloseable {
                 clock,
                 new RequestIds(() -> 0), // The responses must be the same each time.
                 new RateLimitedWarnings(clock),
-                new RequestRecorder(logWriter, Optional.of(clients), metrics, clock, InstantSource.fixed(NOW)));
+                new RequestRecorder(Optional.of(clients), metrics, clock, InstantSource.fixed(NOW)));
         this.eventLoopHolder = EventLoopHolder.owned(transport);
         this.server = SidecarServer.bind(
                 List.of(new ListenerConfig(new BindAddress.Tcp(address), context, tls)),
                 ListenerChannel.openTcp(eventLoopHolder),
-                () -> {},
-                logWriter);
+                () -> {});
     }
 
     public static TestServer withRoutes(Route... routes) {
@@ -215,7 +213,7 @@ public final class TestServer implements AutoCloseable {
                 "/fill",
                 LogSubject.UNKNOWN,
                 OptionalInt.empty());
-        while (logWriter.logAudit(event).toCompletableFuture().isDone()) {
+        while (event.log().toCompletableFuture().isDone()) {
             Thread.onSpinWait();
         }
     }
@@ -235,7 +233,7 @@ public final class TestServer implements AutoCloseable {
         if (closed.compareAndSet(false, true)) {
             server.close(timeout);
             workerPools.close();
-            logWriter.close();
+            LogQueue.flush();
         }
     }
 

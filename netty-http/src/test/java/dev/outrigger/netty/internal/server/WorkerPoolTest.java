@@ -14,7 +14,7 @@ final class WorkerPoolTest {
                 throw new OutOfMemoryError("unable to create native thread");
             }
         };
-        WorkerPool pool = new WorkerPool("test", 1, 1, Runnable::run);
+        WorkerPool pool = new WorkerPool("test", 1, 1);
         limit.set("reached");
         try {
             assertThat(pool.tryExecute(() -> {})).isFalse();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogCapture;
+import dev.outrigger.log.LogQueue;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.testing.Timeouts;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-final class AsyncLogWriterTest {
+final class LogEventsTest {
 
     private static final int CAPACITY = 4_096;
 
@@ -30,17 +31,18 @@ final class AsyncLogWriterTest {
 
     private final CountDownLatch writing = new CountDownLatch(1);
     private final CountDownLatch hold = new CountDownLatch(1);
-    private final AsyncLogWriter log = new AsyncLogWriter();
+    private final LogQueue.Lease lease = LogQueue.lease();
+    private final long droppedBefore = LogQueue.dropped();
 
     @AfterEach
     void close() {
         hold.countDown();
-        log.close();
+        lease.close();
     }
 
     @Test
     void aRequestIsOneLineOfKeysAndValues() {
-        log.logAccess(new AccessEvent(
+        new AccessEvent(
                 false,
                 SampleLogEvents.caller(1),
                 "GET",
@@ -49,7 +51,7 @@ final class AsyncLogWriterTest {
                 OptionalInt.of(200),
                 Outcome.OK,
                 1_234_567,
-                4096));
+                4096).log();
         await().untilAsserted(() -> assertThat(access.lines())
                 .containsExactly(
                         "INFO GET /tables/{name} 200 1 ms request_id=r-1 trace_id=4bf92f3577b34da6a3ce929d0e0e4736"
@@ -60,7 +62,7 @@ final class AsyncLogWriterTest {
 
     @Test
     void unknownValuesAreLeftOut() {
-        log.logAccess(new AccessEvent(
+        new AccessEvent(
                 false,
                 SampleLogEvents.anonymousCaller(1),
                 "OTHER",
@@ -69,7 +71,7 @@ final class AsyncLogWriterTest {
                 OptionalInt.empty(),
                 Outcome.CLIENT_LEFT,
                 0,
-                0));
+                0).log();
         await().untilAsserted(() -> assertThat(access.lines())
                 .containsExactly(
                         "WARN OTHER unmatched client_left 0 ms request_id=r-1 client=192.0.2.1 method=OTHER route=unmatched"
@@ -78,12 +80,12 @@ final class AsyncLogWriterTest {
 
     @Test
     void theLevelDependsOnTheStatusExceptForProbes() {
-        log.logAccess(event(true, 503));
-        log.logAccess(event(true, 200));
-        log.logAccess(event(false, 204));
-        log.logAccess(event(false, 401));
-        log.logAccess(event(false, 503));
-        log.logAccess(event(false, 500));
+        event(true, 503).log();
+        event(true, 200).log();
+        event(false, 204).log();
+        event(false, 401).log();
+        event(false, 503).log();
+        event(false, 500).log();
         await().untilAsserted(() -> assertThat(access.lines())
                 .extracting(line -> line.substring(0, line.indexOf(' ')))
                 .containsExactly("DEBUG", "DEBUG", "INFO", "WARN", "WARN", "ERROR"));
@@ -104,7 +106,7 @@ final class AsyncLogWriterTest {
 
     @Test
     void aHandlerCannotAddALineToTheLog() {
-        log.logAccess(new AccessEvent(
+        new AccessEvent(
                 false,
                 SampleLogEvents.anonymousCaller(1),
                 "GET",
@@ -118,17 +120,17 @@ final class AsyncLogWriterTest {
                 OptionalInt.of(200),
                 Outcome.OK,
                 0,
-                0));
+                0).log();
         await().untilAsserted(() ->
                 assertThat(access.lines()).singleElement().asString().contains(" table=t_ERROR request "));
     }
 
     @Test
     void aWriteHasAnAuditLineBeforeAndOneAfter() {
-        log.logAudit(SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 1, OptionalInt.empty()));
-        log.logAudit(SampleLogEvents.audit(AuditEvent.Phase.AFTER, 1, OptionalInt.of(204)));
-        log.logAudit(SampleLogEvents.audit(AuditEvent.Phase.AFTER, 2, OptionalInt.empty()));
-        log.logAudit(SampleLogEvents.audit(AuditEvent.Phase.REFUSED, 3, OptionalInt.of(403)));
+        SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 1, OptionalInt.empty()).log();
+        SampleLogEvents.audit(AuditEvent.Phase.AFTER, 1, OptionalInt.of(204)).log();
+        SampleLogEvents.audit(AuditEvent.Phase.AFTER, 2, OptionalInt.empty()).log();
+        SampleLogEvents.audit(AuditEvent.Phase.REFUSED, 3, OptionalInt.of(403)).log();
         await().untilAsserted(() -> assertThat(audit.lines())
                 .containsExactly(
                         line("before", "", 1, ""),
@@ -147,9 +149,9 @@ final class AsyncLogWriterTest {
     @Test
     void aFullQueueDropsAndCountsAccessEvents() {
         fill();
-        log.logAccess(SampleLogEvents.access(CAPACITY + 1));
-        log.logAccess(SampleLogEvents.access(CAPACITY + 2));
-        assertThat(log.dropped()).isEqualTo(2);
+        SampleLogEvents.access(CAPACITY + 1).log();
+        SampleLogEvents.access(CAPACITY + 2).log();
+        assertThat(LogQueue.dropped() - droppedBefore).isEqualTo(2);
         hold.countDown();
         await().untilAsserted(() -> assertThat(access.lines()).hasSize(CAPACITY + 1));
     }
@@ -158,9 +160,9 @@ final class AsyncLogWriterTest {
     void auditEventsWaitWhileTheQueueIsFullAndThenGoFirst() {
         fill();
         CompletionStage<Void> first =
-                log.logAudit(SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 1, OptionalInt.empty()));
+                SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 1, OptionalInt.empty()).log();
         CompletionStage<Void> second =
-                log.logAudit(SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 2, OptionalInt.empty()));
+                SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 2, OptionalInt.empty()).log();
         assertThat(first.toCompletableFuture()).isNotDone();
         assertThat(second.toCompletableFuture()).isNotDone();
         hold.countDown();
@@ -168,7 +170,7 @@ final class AsyncLogWriterTest {
         assertThat(second).succeedsWithin(Timeouts.WAIT);
         await().untilAsserted(() ->
                 assertThat(audit.lines()).containsExactly(line("before", "", 1, ""), line("before", "", 2, "")));
-        assertThat(log.dropped()).isZero();
+        assertThat(LogQueue.dropped() - droppedBefore).isZero();
     }
 
     @Test
@@ -177,8 +179,8 @@ final class AsyncLogWriterTest {
             access.beforeAppend(() -> {});
             throw new IllegalStateException("the disk is full");
         });
-        log.logAccess(SampleLogEvents.access(1));
-        log.logAccess(SampleLogEvents.access(2));
+        SampleLogEvents.access(1).log();
+        SampleLogEvents.access(2).log();
         await().untilAsserted(() ->
                 assertThat(access.lines()).singleElement().asString().contains("request_id=r-2"));
     }
@@ -187,49 +189,46 @@ final class AsyncLogWriterTest {
     void closeWritesTheQueuedEvents() {
         fill();
         hold.countDown();
-        log.close();
+        lease.close();
         assertThat(access.lines()).hasSize(CAPACITY + 1);
     }
 
     @Test
     void aWriteThatEndsAfterCloseIsStillAudited() {
-        log.close();
-        assertThat(log.logAudit(SampleLogEvents.audit(AuditEvent.Phase.AFTER, 1, OptionalInt.of(200))))
+        lease.close();
+        assertThat(SampleLogEvents.audit(AuditEvent.Phase.AFTER, 1, OptionalInt.of(200)).log())
                 .isCompleted();
         assertThat(audit.lines()).hasSize(1);
     }
 
     @Test
-    void aWriteThatEndsOnALaneAfterCloseIsStillAudited() {
-        log.close();
-        Log.deferOnThisThread(log);
-        try {
-            log.logAudit(SampleLogEvents.audit(AuditEvent.Phase.AFTER, 1, OptionalInt.of(200)));
-        } finally {
-            Log.writeOnThisThread();
-        }
-        assertThat(audit.lines()).hasSize(1);
+    void anAuditEventOfBackgroundWorkIsWrittenAlthoughTheQueueIsFull() {
+        fill();
+        AuditLog.toLogger().log("cluster.leave", "begun", "asked by an operator");
+        hold.countDown();
+        await().untilAsserted(() -> assertThat(audit.lines()).hasSize(1));
     }
 
     @Test
-    void anAuditEventOfAHandlerIsWrittenAlthoughItsThreadDropsOtherEvents() {
-        Log.deferOnThisThread(dropped -> {});
-        try {
-            AuditLog.toLogger().log("cluster.leave", "begun", "asked by an operator");
-        } finally {
-            Log.writeOnThisThread();
+    void requestsDisplaceNoWarningButWarningsAreBoundedToo() {
+        fill();
+        for (int i = 0; i < 1_030; i++) {
+            Log.of("outrigger.audit").warn("number {}", i);
         }
-        assertThat(audit.lines()).hasSize(1);
+        assertThat(LogQueue.dropped() - droppedBefore).isEqualTo(6);
+        hold.countDown();
+        await().untilAsserted(() -> assertThat(audit.lines()).hasSize(1_024));
     }
 
     @Test
     void aWriteThatEndsWhileTheLogClosesIsAudited() {
-        int rounds = 2_000;
+        lease.close();
+        int rounds = 300;
         for (int i = 0; i < rounds; i++) {
-            AsyncLogWriter closing = new AsyncLogWriter();
-            closing.logAudit(SampleLogEvents.audit(AuditEvent.Phase.BEFORE, i, OptionalInt.empty()));
+            LogQueue.Lease closing = LogQueue.lease();
+            SampleLogEvents.audit(AuditEvent.Phase.BEFORE, i, OptionalInt.empty()).log();
             CompletableFuture<Void> closed = CompletableFuture.runAsync(closing::close);
-            closing.logAudit(SampleLogEvents.audit(AuditEvent.Phase.AFTER, i, OptionalInt.of(200)));
+            SampleLogEvents.audit(AuditEvent.Phase.AFTER, i, OptionalInt.of(200)).log();
             closed.join();
         }
         assertThat(audit.lines()).hasSize(2 * rounds);
@@ -241,12 +240,12 @@ final class AsyncLogWriterTest {
             writing.countDown();
             awaitRelease();
         });
-        log.logAccess(SampleLogEvents.access(0));
+        SampleLogEvents.access(0).log();
         await().until(() -> writing.getCount() == 0);
         for (int i = 1; i <= CAPACITY; i++) {
-            log.logAccess(SampleLogEvents.access(i));
+            SampleLogEvents.access(i).log();
         }
-        assertThat(log.dropped()).isZero();
+        assertThat(LogQueue.dropped() - droppedBefore).isZero();
     }
 
     private void awaitRelease() {

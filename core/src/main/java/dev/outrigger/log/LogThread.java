@@ -1,0 +1,68 @@
+package dev.outrigger.log;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * The thread {@code outrigger-log}, and all calls of slf4j. Any of them can block or throw, even the question whether a level is enabled.
+ * Only code that runs on this thread has an instance to call.
+ */
+final class LogThread extends Thread {
+
+    private static final boolean HAS_KEY_VALUE_PAIRS = isPresent("org.slf4j.spi.LoggingEventBuilder");
+
+    private final Map<String, Logger> loggers = new HashMap<>();
+
+    /** Inherits no thread locals, since the context of the caller that happens to start it is not that of later events. */
+    LogThread(Runnable task) {
+        super(null, task, "outrigger-log", 0, false);
+        setDaemon(true);
+    }
+
+    boolean isEnabled(String name, Level level) {
+        Logger logger = logger(name);
+        return switch (level) {
+            case ERROR -> logger.isErrorEnabled();
+            case WARN -> logger.isWarnEnabled();
+            case INFO -> logger.isInfoEnabled();
+            case DEBUG -> logger.isDebugEnabled();
+            case TRACE -> logger.isTraceEnabled();
+        };
+    }
+
+    void write(String name, Level level, String message, LogEntry entry) {
+        if (HAS_KEY_VALUE_PAIRS) {
+            KeyValueLogger.log(logger(name), level, message, entry.keys(), entry.values(), entry.cause());
+        } else {
+            write(name, level, "{}", entry.withPairs(message), entry.cause());
+        }
+    }
+
+    void write(String name, Level level, String format, @Nullable Object... arguments) {
+        Logger logger = logger(name);
+        switch (level) {
+            case ERROR -> logger.error(format, arguments);
+            case WARN -> logger.warn(format, arguments);
+            case INFO -> logger.info(format, arguments);
+            case DEBUG -> logger.debug(format, arguments);
+            case TRACE -> logger.trace(format, arguments);
+        }
+    }
+
+    private Logger logger(String name) {
+        return loggers.computeIfAbsent(name, LoggerFactory::getLogger);
+    }
+
+    private static boolean isPresent(String className) {
+        try {
+            Class.forName(className, false, LogThread.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+}
