@@ -168,6 +168,7 @@ final class SidecarAssembly {
         try {
             fileWatch.start();
             health.warmUp(); // After the bind, so that it does not delay the first response.
+            server.keepSpareDescriptors();
         } catch (RuntimeException | Error e) {
             fileWatch.close();
             server.close(Duration.ZERO);

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.netty.internal.server.RawClient;
+import dev.outrigger.netty.internal.server.TestCertificates;
 import dev.outrigger.testing.Timeouts;
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,14 +20,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.spi.ToolProvider;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clients of the host, or a leak, have used up the file descriptors of the process. */
+@Tag("integration")
 class FewDescriptorsTest {
 
-    private static final String PROBE = "GET /livez HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
+    private static final List<String> PROBES =
+            List.of("/livez", "/ready?verbose", "/health", "/health/quick", "/startup", "/ping");
 
     @TempDir
     private Path directory;
@@ -37,8 +44,39 @@ class FewDescriptorsTest {
         node.destroyForcibly().waitFor(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
+    /** Nobody has asked the node before, so the probes need their classes for the first time. */
     @Test
     void probesAreAnsweredWithoutAFreeDescriptor() throws Exception {
+        TestCertificates certificates = TestCertificates.get();
+        Files.writeString(directory.resolve("tls.crt"), certificates.chain("server"));
+        Files.writeString(directory.resolve("tls.key"), certificates.key("server"));
+        String[] ports = awaitLine(start(), "used up ").split(" ", -1);
+        InetSocketAddress plain = new InetSocketAddress("127.0.0.1", Integer.parseInt(ports[0]));
+
+        for (int i = 0; i < 5; i++) {
+            for (String path : PROBES) {
+                assertThat(ask(RawClient.from("127.0.0.1", plain), path)).as(path).startsWith("HTTP/1.1 200 OK");
+            }
+        }
+        SSLSocketFactory tls = certificates.clientWithoutCertificate().getSocketFactory();
+        assertThat(ask(new RawClient(tls.createSocket("127.0.0.1", Integer.parseInt(ports[1]))), "/livez"))
+                .startsWith("HTTP/1.1 200 OK");
+
+        List<RawClient> keptAlive = new ArrayList<>();
+        try {
+            for (int i = 0; i < 40; i++) { // More than there are spare descriptors.
+                RawClient client = RawClient.from("127.0.0.1", plain);
+                keptAlive.add(client);
+                assertThat(client.send("GET /livez HTTP/1.1\r\nHost: a\r\n\r\n").readUntil("\r\n"))
+                        .startsWith("HTTP/1.1 200 OK");
+            }
+        } finally {
+            keptAlive.forEach(RawClient::close);
+        }
+    }
+
+    /** Starts the node, and returns the file with its output. */
+    private Path start() throws IOException {
         Path log = directory.resolve("log");
         node = new ProcessBuilder(
                         "sh",
@@ -46,27 +84,37 @@ class FewDescriptorsTest {
                         "ulimit -n 400 && exec \"$@\"",
                         "sh",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
-                        System.getProperty("java.class.path"),
-                        Node.class.getName())
+                        classPathOfJars(),
+                        Node.class.getName(),
+                        directory.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        InetSocketAddress address = new InetSocketAddress("127.0.0.1", Integer.parseInt(awaitLine(log, "port ")));
-        // Loads the classes, which are no jar here, and need descriptors. The second is a warning about TLS.
-        ask(address, PROBE);
-        ask(address, "\u0016\u0003\u0001\r\n\r\n");
-        node.getOutputStream().write('x');
-        node.getOutputStream().flush();
-        awaitLine(log, "used up");
-        for (int i = 0; i < 50; i++) {
-            assertThat(ask(address, PROBE)).startsWith("HTTP/1.1 200 OK");
-        }
+        return log;
     }
 
-    private static String ask(InetSocketAddress address, String request) {
-        try (RawClient client = RawClient.from("127.0.0.1", address)) {
-            return client.send(request).readToEnd();
+    /** A jar stays open, while each class of a directory needs a descriptor. */
+    private String classPathOfJars() {
+        List<String> jars = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            String jar = entry;
+            if (Files.isDirectory(Path.of(entry))) {
+                jar = directory.resolve(jars.size() + ".jar").toString();
+                ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+                assertThat(tool.run(System.out, System.err, "cf0", jar, "-C", entry, "."))
+                        .isZero();
+            }
+            jars.add(jar);
+        }
+        return String.join(File.pathSeparator, jars);
+    }
+
+    private static String ask(RawClient client, String path) {
+        try (client) {
+            return client.send("GET " + path + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n")
+                    .readToEnd();
         }
     }
 
@@ -83,7 +131,7 @@ class FewDescriptorsTest {
                 .substring(start.length());
     }
 
-    /** A node that opens files until it cannot open another one. */
+    /** A node that opens files right after its start, until it cannot open another one. */
     static final class Node {
 
         private Node() {}
@@ -94,15 +142,17 @@ class FewDescriptorsTest {
                     .listen("127.0.0.1", 0)
                     .drainDelay(Duration.ZERO)
                     .check("engine", CheckOptions.liveness(), HealthResult::healthy)
+                    .listener(Listener.on("127.0.0.1", 0)
+                            .tls(Tls.pem(Path.of(args[0], "tls.crt"), Path.of(args[0], "tls.key"))))
                     .start()) {
-                System.out.println("port " + sidecar.address().getPort());
-                System.in.read();
+                String ports = sidecar.address().getPort() + " "
+                        + ((InetSocketAddress) sidecar.addresses().get(1)).getPort();
                 try {
                     while (true) {
                         files.add(new FileInputStream("/dev/null"));
                     }
                 } catch (IOException e) {
-                    System.out.println("used up");
+                    System.out.println("used up " + ports);
                 }
                 System.in.read();
             }

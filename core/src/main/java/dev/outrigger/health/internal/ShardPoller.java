@@ -40,6 +40,7 @@ final class ShardPoller {
     private boolean overdue;
     private long timeout = TIMEOUT;
     private long startedAt;
+    private long startedElapsedAt;
     private boolean startedOnce;
     private @Nullable ShardPollResult latest;
     private long latestActiveNanos;
@@ -68,13 +69,14 @@ final class ShardPoller {
      * @param wake wakes the monitor thread; called when the call ends, and when the host signals a change
      */
     Optional<TimedCall<ShardPollResult>> startIfDue(long now, Runnable wake) {
-        if (call != null || (startedOnce && now - dueAt() < 0)) {
+        if (call != null || (startedOnce && clock.elapsedNanos() - dueAt() < 0)) {
             return Optional.ofNullable(call).filter(last -> !last.isSubmitted());
         }
         // Cleared before the call, so that a change during the call triggers another one.
         signalled = false;
         startedOnce = true;
         startedAt = now;
+        startedElapsedAt = clock.elapsedNanos();
         TimedCall<ShardPollResult> started = new TimedCall<>(() -> poll(wake), clock, wake);
         call = started;
         return Optional.of(started);
@@ -82,7 +84,7 @@ final class ShardPoller {
 
     long nextEventAt() {
         if (call == null) {
-            return startedOnce ? dueAt() : clock.activeNanos();
+            return clock.activeNanos() + (startedOnce ? dueAt() - clock.elapsedNanos() : 0);
         }
         // After the timeout, only the age of the last states has to be checked, once a second.
         return overdue ? clock.activeNanos() + INTERVAL : startedAt + timeout;
@@ -114,8 +116,9 @@ final class ShardPoller {
         return ShardCounter.poll(provider, quickId, rule);
     }
 
+    /** Returns an elapsed time: after a long pause the next call starts at once, since the last states are as old as the pause. */
     private long dueAt() {
-        return startedAt + (signalled ? MIN_INTERVAL : INTERVAL);
+        return startedElapsedAt + (signalled ? MIN_INTERVAL : INTERVAL);
     }
 
     private boolean collectResult() {

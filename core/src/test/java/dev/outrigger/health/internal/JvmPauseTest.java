@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,19 @@ class JvmPauseTest {
         ManualMonitor monitor = newMonitor();
         monitor.runDueChecks();
         check.setResult(HealthResult.unhealthy("read-only"));
+
+        monitor.clock.advance(LONG_PAUSE);
+        monitor.runDueChecks();
+
+        assertThat(monitor.report().isReady()).isFalse();
+    }
+
+    @Test
+    void afterAPauseTheShardsAreReadAtOnce() {
+        FakeShardProvider shards = FakeShardProvider.of(FakeShardProvider.shard(0, ShardStatus.HEALTHY));
+        ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder().shards(shards));
+        monitor.runDueChecks();
+        shards.setStates(FakeShardProvider.shard(0, ShardStatus.UNAVAILABLE));
 
         monitor.clock.advance(LONG_PAUSE);
         monitor.runDueChecks();

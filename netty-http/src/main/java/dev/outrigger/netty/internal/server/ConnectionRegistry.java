@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -40,6 +41,18 @@ public final class ConnectionRegistry {
             open.remove(victim); // It unregisters later; the next new connection must not evict it again.
             victim.close();
         }
+    }
+
+    /** Closes the least important connection that waits for its client's request, to free a descriptor. Returns false if there is none. */
+    boolean closeAnIdleOne() {
+        Optional<HttpConnection> victim = open.stream()
+                .filter(c -> c.evictionPriority().compareTo(EvictionPriority.REQUEST_INCOMPLETE) <= 0)
+                .min(EVICTION_ORDER);
+        victim.ifPresent(connection -> {
+            open.remove(connection);
+            connection.close();
+        });
+        return victim.isPresent();
     }
 
     /** Called when a batch of waiting connections has been accepted. */

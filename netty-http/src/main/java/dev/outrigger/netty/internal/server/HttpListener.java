@@ -96,6 +96,11 @@ final class HttpListener {
         context.connections().checkTimeouts(context.clock().nanos());
     }
 
+    /** Takes the spare descriptors. Runs on the event loop. */
+    void keepSpares() {
+        channel.keepSpares();
+    }
+
     /** Refuses new connections from now on, and waits until the address is free. */
     void stopAccepting() {
         socketFile.ifPresent(SocketFile::delete);

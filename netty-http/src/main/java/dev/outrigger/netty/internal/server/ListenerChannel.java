@@ -119,6 +119,11 @@ public final class ListenerChannel {
         registration.channel().read();
     }
 
+    /** Takes the spare descriptors. Called on the event loop. */
+    void keepSpares() {
+        acceptedChannels.keepSpares(registration.channel());
+    }
+
     /** Accepts no more connections. Those that are open stay open. */
     void close() {
         closing = true;
@@ -168,13 +173,13 @@ public final class ListenerChannel {
             ctx.fireChannelReadComplete();
         }
 
-        /** Accepts the connection with a spare descriptor, if there is one. Otherwise the next tick tries again. */
+        /** Accepts the connection with a spare descriptor, or with that of an idle connection. Otherwise the next tick tries again. */
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
             connections.acceptFailed(cause);
             // Netty 4.1 reports a waiting connection once, and again only if it is asked anew.
             ctx.channel().config().setAutoRead(false);
-            if (acceptedChannels.spares.release()) {
+            if (acceptedChannels.spares.release() || registry.closeAnIdleOne()) {
                 ctx.channel().config().setAutoRead(true);
             }
         }

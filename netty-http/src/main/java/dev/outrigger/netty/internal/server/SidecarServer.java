@@ -101,6 +101,12 @@ public final class SidecarServer {
         return eventLoop.scheduleWithFixedDelay(new GuardedTask(task), delayMillis, delayMillis, TimeUnit.MILLISECONDS);
     }
 
+    /** Takes the spare descriptors of all listeners, and waits for that: the host may use up the others right after the start. */
+    public void keepSpareDescriptors() {
+        SpareDescriptors.loadClasses();
+        runOnEventLoop(CLOSE_TIMEOUT, () -> listeners.forEach(HttpListener::keepSpares));
+    }
+
     /** Returns the addresses on which the server listens, in their order, with the ports that the system chose for those set to 0. */
     public List<SocketAddress> addresses() {
         return listeners.stream().map(HttpListener::address).toList();

@@ -16,8 +16,17 @@ final class SpareDescriptors {
     /** Sockets that are never connected. */
     private final Deque<SocketChannel> spares = new ArrayDeque<>();
 
-    /** How many to keep; none before the first connection has ended, since that would delay the start. */
+    /** How many to keep; none before {@link #open} and after {@link #close}. */
     private int wanted;
+
+    /** Loads what opening and closing one needs, which takes descriptors too. Any thread may call this, and so spare the event loop. */
+    static void loadClasses() {
+        try {
+            SocketChannel.open().close();
+        } catch (IOException e) {
+            // The process has none even now. The event loop tries again.
+        }
+    }
 
     void open() {
         wanted = COUNT;
