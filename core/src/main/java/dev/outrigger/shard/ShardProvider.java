@@ -38,6 +38,9 @@ public interface ShardProvider {
      * threads at once; a call may take 3 seconds. If an id is repeated, out of order or negative, or a shard has no replica, the
      * whole visit is discarded.
      *
+     * <p>Pass a replica of this node that is not open yet too, as {@code LOCAL} and {@code OFFLINE}. Otherwise the node seems to have recovered
+     * as soon as its first replica is in sync.
+     *
      * <p>Default: a store without replication. Each shard that is open on this node has one replica, which is in sync
      * unless the shard is unavailable.
      *

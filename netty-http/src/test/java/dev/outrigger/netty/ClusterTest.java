@@ -379,7 +379,7 @@ final class ClusterTest {
                             + "\"unavailable\":\"\",\"names\":{\"7\":\"orders-3\"}},"
                             + "\"details\":{\"ready\":true,\"takes_traffic\":true,\"leading\":3,\"shards_allow_restart\":false,\"problems\":["
                             + "{\"reason\":\"shards\",\"message\":\"1 of 3 here degraded\",\"action\":\""
-                            + BuiltInReason.SHARDS.action() + "\",\"link\":\"\"}]}}"));
+                            + BuiltInReason.SHARDS_DEGRADED.action() + "\",\"link\":\"\"}]}}"));
             HttpResponse<String> first = summary(sidecar);
             String etag = first.headers().firstValue("ETag").orElseThrow();
             assertThat(SidecarClient.get(sidecar, "/cluster/summary", "If-None-Match", etag)

@@ -3,6 +3,7 @@ package dev.outrigger.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
 import java.time.Duration;
@@ -37,6 +38,19 @@ final class EmptyNodeTest {
             awaitStatus(sidecar, "{\"health\":\"healthy\",\"message\":\"All is well; no shards here\"");
             assertThat(sidecar.isReady()).isTrue();
             assertThat(SidecarClient.statusCode(sidecar, "/health/quick")).isEqualTo(200);
+        }
+    }
+
+    /** A rolling restart that waits for 100 went on while the node was still opening its replicas. */
+    @Test
+    void aNodeWithoutReplicasHasRecoveredOnlyWhenItHasStarted() {
+        ReadinessGate recovery = ReadinessGate.closed("recovery", "opening the replicas");
+        try (OpsSidecar sidecar = builder().gate(recovery).start()) {
+            assertThat(SidecarClient.get(sidecar, "/cluster/restart-safety").body())
+                    .contains("\"recovered_percent\":0.0");
+            recovery.open();
+            assertThat(SidecarClient.get(sidecar, "/cluster/restart-safety").body())
+                    .contains("\"recovered_percent\":100.0");
         }
     }
 

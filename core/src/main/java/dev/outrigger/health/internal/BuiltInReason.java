@@ -93,10 +93,24 @@ public enum BuiltInReason {
 
     SHARDS(
             "shards",
-            "Too few shards on this node are available. Without a rule of the host, that means none.",
+            "Too few shards on this node are available. Without a rule of the host, that means none. If those that are open are not well, see the next two.",
             "/health?shard_status=unavailable, here and on other nodes.",
             "In a cluster, first start the members that are missing. If a table is gone, restore it. Otherwise look for its shards in the log.",
             "a shard on this node is available again, or as many as the rule of the host asks for."),
+
+    SHARDS_UNAVAILABLE(
+            "N of M here unavailable",
+            "Shards are open on this node, but serve no requests. The reason is shards.",
+            "/health?shard_status=unavailable, here and on other nodes.",
+            "In a cluster, first start the members that are missing. Otherwise look for these shards in the log.",
+            "these shards serve requests again."),
+
+    SHARDS_DEGRADED(
+            "N of M here degraded",
+            "No shard on this node is unavailable, but some are degraded or without a leader, for example during an election. The reason is shards.",
+            "/health?shard_status=degraded, and /cluster/members.",
+            "Wait a minute: an election ends by itself, and a replica catches up. Then start the members that are missing, or look for these shards in the log.",
+            "each shard on this node is healthy and has a leader."),
 
     SHARD_PROVIDER(
             "the shard provider fails",

@@ -95,11 +95,22 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
     }
 
     private static Explanation of(ShardReport shards) {
-        boolean unknown =
-                shards.expired() || shards.counts().map(ShardCounts::allHealthy).orElse(true);
-        return new Explanation(
-                describe(shards),
-                unknown && shards.fault().isPresent() ? BuiltInReason.SHARD_PROVIDER : BuiltInReason.SHARDS);
+        return new Explanation(describe(shards), cause(shards));
+    }
+
+    /** Only {@link BuiltInReason#SHARDS} advises a restore, so it is for shards that are known not to be open. */
+    private static BuiltInReason cause(ShardReport shards) {
+        if (shards.counts().isEmpty()) {
+            return shards.fault().isPresent() ? BuiltInReason.SHARD_PROVIDER : BuiltInReason.STARTING;
+        }
+        ShardCounts counts = shards.counts().get();
+        if (shards.expired() || (shards.fault().isPresent() && counts.allHealthy())) {
+            return BuiltInReason.SHARD_PROVIDER;
+        }
+        if (counts.unavailable() > 0) {
+            return BuiltInReason.SHARDS_UNAVAILABLE;
+        }
+        return counts.allHealthy() ? BuiltInReason.SHARDS : BuiltInReason.SHARDS_DEGRADED;
     }
 
     /** Returns all of it as one sentence after the other: {@code read-only. Repair the disk. See https://…}. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 
 /**
  * What would be at risk if this node stopped now. Immutable.
@@ -25,7 +26,7 @@ import java.util.concurrent.Callable;
  * @param membersNotReady the other members that this node must wait for, whatever its shards allow
  * @param names the names of these shards by id, as far as they have names
  * @param recoveredPercent the percentage of in-sync replicas among all replicas on this node, rounded down to one
- *     decimal; 100 if there are none
+ *     decimal; if there are none, 0 until the node has started, and then 100
  */
 public record RestartSafety(
         List<Integer> quorumLoss,
@@ -58,17 +59,21 @@ public record RestartSafety(
      * @throws IllegalStateException if the provider reports contradictory replicas
      */
     public static RestartSafety of(ShardProvider provider) throws Exception {
+        return of(provider, true);
+    }
+
+    private static RestartSafety of(ShardProvider provider, boolean started) throws Exception {
         RestartSafetyVisitor visitor = new RestartSafetyVisitor();
         provider.visitReplicas(visitor);
-        return visitor.result();
+        return visitor.result(started);
     }
 
     /** Returns a function that does the same, for a route and for metrics, but never on two threads at once. */
-    public static Callable<RestartSafety> reader(ShardProvider provider) {
+    public static Callable<RestartSafety> reader(ShardProvider provider, BooleanSupplier started) {
         Object lock = new Object();
         return () -> {
             synchronized (lock) {
-                return of(provider);
+                return of(provider, started.getAsBoolean());
             }
         };
     }

@@ -67,15 +67,16 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
     /**
      * Returns the result of the visit.
      *
+     * @param started whether the node had started before the visit. If not, it may have replicas that it does not report yet
      * @throws IllegalStateException if the provider reported contradictory replicas
      */
-    RestartSafety result() {
+    RestartSafety result(boolean started) {
         finishShard();
         if (error != null) {
             throw new IllegalStateException(error);
         }
         return new RestartSafety(
-                quorumLoss, offline, belowMinInSync, singleReplica, List.of(), names, recoveredPercent());
+                quorumLoss, offline, belowMinInSync, singleReplica, List.of(), names, recoveredPercent(started));
     }
 
     private String describe() {
@@ -141,7 +142,10 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
     }
 
     /** Returns the percentage, rounded down, so that only a node with all replicas in sync reports 100. */
-    private double recoveredPercent() {
-        return localReplicas == 0 ? 100 : Math.floorDiv(localInSync * 1_000, localReplicas) / 10.0;
+    private double recoveredPercent(boolean started) {
+        if (localReplicas == 0) {
+            return started ? 100 : 0;
+        }
+        return Math.floorDiv(localInSync * 1_000, localReplicas) / 10.0;
     }
 }

@@ -115,6 +115,6 @@ class TransitionLogTest {
                         "WARN node-1: ready is not_ready: gate:restoring: table orders. "
                                 + BuiltInReason.RESTORING.action(),
                         "WARN node-1: health is degraded: shards: 1 of 1 here unavailable. "
-                                + BuiltInReason.SHARDS.action());
+                                + BuiltInReason.SHARDS_UNAVAILABLE.action());
     }
 }

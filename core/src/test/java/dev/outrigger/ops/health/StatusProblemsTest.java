@@ -96,7 +96,7 @@ class StatusProblemsTest {
     @Test
     void aMemberThatIsAwayIsTheCauseOfShardsThatMissAReplica() {
         shard = ShardStatus.DEGRADED;
-        assertThat(problems()).containsExactly("n1 shards: " + BuiltInReason.SHARDS.action());
+        assertThat(problems()).containsExactly("n1 shards: " + BuiltInReason.SHARDS_DEGRADED.action());
         notWell("n2", true, MemberStatus.UNREACHABLE);
         notWell("n3", false, MemberStatus.UNREACHABLE);
         assertThat(problems())

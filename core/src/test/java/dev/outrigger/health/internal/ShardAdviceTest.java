@@ -1,0 +1,57 @@
+package dev.outrigger.health.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.shard.ShardProvider;
+import dev.outrigger.shard.ShardStatus;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A restore replaces data, so it is advised only where shards are known to be missing. */
+class ShardAdviceTest {
+
+    @Test
+    void aShardThatIsDegradedNeedsNoRestore() {
+        assertThat(advice(polled(withShard(ShardStatus.DEGRADED))))
+                .startsWith("Wait")
+                .doesNotContain("restore");
+    }
+
+    @Test
+    void aShardThatIsOpenButUnavailableNeedsNoRestore() {
+        assertThat(advice(polled(withShard(ShardStatus.UNAVAILABLE)))).doesNotContain("restore");
+    }
+
+    @Test
+    void aProviderThatHasNotAnsweredYetNeedsNoRestore() {
+        assertThat(advice(new ManualMonitor(HealthMonitor.builder().shards(withShard(ShardStatus.HEALTHY)))))
+                .doesNotContain("restore");
+    }
+
+    @Test
+    void aProviderThatHangsHasItsOwnAction() {
+        ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder().shards(withShard(ShardStatus.HEALTHY)));
+        monitor.advance(Duration.ofSeconds(2));
+        assertThat(advice(monitor)).isEqualTo(BuiltInReason.SHARD_PROVIDER.action());
+    }
+
+    @Test
+    void shardsThatAreGoneMayNeedARestore() {
+        assertThat(advice(polled(ShardProvider.of(4, List::of)))).contains("restore");
+    }
+
+    private static ShardProvider withShard(ShardStatus status) {
+        return FakeShardProvider.of(FakeShardProvider.shard(0, status));
+    }
+
+    private static ManualMonitor polled(ShardProvider shards) {
+        ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder().shards(shards));
+        monitor.runDueChecks();
+        return monitor;
+    }
+
+    private static String advice(ManualMonitor monitor) {
+        return Explanation.of(monitor.report(), "shards").action().orElseThrow();
+    }
+}
