@@ -3,6 +3,7 @@ package dev.outrigger.log;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -54,7 +55,15 @@ final class LogThread extends Thread {
     }
 
     private Logger logger(String name) {
-        return loggers.computeIfAbsent(name, LoggerFactory::getLogger);
+        return loggers.computeIfAbsent(name, key -> factory().getLogger(key));
+    }
+
+    /** Another thread that initialises slf4j holds this lock. Without waiting for it, slf4j would warn that it has to replay our events. */
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral")
+    private static ILoggerFactory factory() {
+        synchronized (LoggerFactory.class) {
+            return LoggerFactory.getILoggerFactory();
+        }
     }
 
     private static boolean isPresent(String className) {

@@ -43,15 +43,16 @@ final class LogEventsTest {
     @Test
     void aRequestIsOneLineOfKeysAndValues() {
         new AccessEvent(
-                false,
-                SampleLogEvents.caller(1),
-                "GET",
-                "/tables/{name}",
-                SampleLogEvents.SCAN,
-                OptionalInt.of(200),
-                Outcome.OK,
-                1_234_567,
-                4096).log();
+                        false,
+                        SampleLogEvents.caller(1),
+                        "GET",
+                        "/tables/{name}",
+                        SampleLogEvents.SCAN,
+                        OptionalInt.of(200),
+                        Outcome.OK,
+                        1_234_567,
+                        4096)
+                .log();
         await().untilAsserted(() -> assertThat(access.lines())
                 .containsExactly(
                         "INFO GET /tables/{name} 200 1 ms request_id=r-1 trace_id=4bf92f3577b34da6a3ce929d0e0e4736"
@@ -63,15 +64,16 @@ final class LogEventsTest {
     @Test
     void unknownValuesAreLeftOut() {
         new AccessEvent(
-                false,
-                SampleLogEvents.anonymousCaller(1),
-                "OTHER",
-                "unmatched",
-                LogSubject.UNKNOWN,
-                OptionalInt.empty(),
-                Outcome.CLIENT_LEFT,
-                0,
-                0).log();
+                        false,
+                        SampleLogEvents.anonymousCaller(1),
+                        "OTHER",
+                        "unmatched",
+                        LogSubject.UNKNOWN,
+                        OptionalInt.empty(),
+                        Outcome.CLIENT_LEFT,
+                        0,
+                        0)
+                .log();
         await().untilAsserted(() -> assertThat(access.lines())
                 .containsExactly(
                         "WARN OTHER unmatched client_left 0 ms request_id=r-1 client=192.0.2.1 method=OTHER route=unmatched"
@@ -107,20 +109,21 @@ final class LogEventsTest {
     @Test
     void aHandlerCannotAddALineToTheLog() {
         new AccessEvent(
-                false,
-                SampleLogEvents.anonymousCaller(1),
-                "GET",
-                "/a",
-                new LogSubject(
-                        Optional.of("t\nERROR request"),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        OptionalLong.empty()),
-                OptionalInt.of(200),
-                Outcome.OK,
-                0,
-                0).log();
+                        false,
+                        SampleLogEvents.anonymousCaller(1),
+                        "GET",
+                        "/a",
+                        new LogSubject(
+                                Optional.of("t\nERROR request"),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                OptionalLong.empty()),
+                        OptionalInt.of(200),
+                        Outcome.OK,
+                        0,
+                        0)
+                .log();
         await().untilAsserted(() ->
                 assertThat(access.lines()).singleElement().asString().contains(" table=t_ERROR request "));
     }
@@ -159,10 +162,10 @@ final class LogEventsTest {
     @Test
     void auditEventsWaitWhileTheQueueIsFullAndThenGoFirst() {
         fill();
-        CompletionStage<Void> first =
-                SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 1, OptionalInt.empty()).log();
-        CompletionStage<Void> second =
-                SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 2, OptionalInt.empty()).log();
+        CompletionStage<Void> first = SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 1, OptionalInt.empty())
+                .log();
+        CompletionStage<Void> second = SampleLogEvents.audit(AuditEvent.Phase.BEFORE, 2, OptionalInt.empty())
+                .log();
         assertThat(first.toCompletableFuture()).isNotDone();
         assertThat(second.toCompletableFuture()).isNotDone();
         hold.countDown();
@@ -196,7 +199,8 @@ final class LogEventsTest {
     @Test
     void aWriteThatEndsAfterCloseIsStillAudited() {
         lease.close();
-        assertThat(SampleLogEvents.audit(AuditEvent.Phase.AFTER, 1, OptionalInt.of(200)).log())
+        assertThat(SampleLogEvents.audit(AuditEvent.Phase.AFTER, 1, OptionalInt.of(200))
+                        .log())
                 .isCompleted();
         assertThat(audit.lines()).hasSize(1);
     }
@@ -226,9 +230,11 @@ final class LogEventsTest {
         int rounds = 300;
         for (int i = 0; i < rounds; i++) {
             LogQueue.Lease closing = LogQueue.lease();
-            SampleLogEvents.audit(AuditEvent.Phase.BEFORE, i, OptionalInt.empty()).log();
+            SampleLogEvents.audit(AuditEvent.Phase.BEFORE, i, OptionalInt.empty())
+                    .log();
             CompletableFuture<Void> closed = CompletableFuture.runAsync(closing::close);
-            SampleLogEvents.audit(AuditEvent.Phase.AFTER, i, OptionalInt.of(200)).log();
+            SampleLogEvents.audit(AuditEvent.Phase.AFTER, i, OptionalInt.of(200))
+                    .log();
             closed.join();
         }
         assertThat(audit.lines()).hasSize(2 * rounds);

@@ -60,7 +60,8 @@ final class ClusterModule {
             addCluster(config, config.cluster.get(), monitor, lane, loop);
         } else if (monitor.shardProvider().isPresent()) {
             ShardProvider shards = monitor.shardProvider().get();
-            Callable<RestartSafety> shardSafety = RestartSafety.reader(shards, () -> monitor.report().started());
+            Callable<RestartSafety> shardSafety =
+                    RestartSafety.reader(shards, () -> monitor.report().started());
             CallTracker shardCalls = new CallTracker(config.nanoTime);
             boolean singleNode = config.singleNode.orElse(false);
             routes.add(RestartSafetyRoute.of(shardSafety, singleNode, shardCalls, lane, loop));
@@ -81,7 +82,8 @@ final class ClusterModule {
             EventLoopScheduler loop) {
         cluster.stateCheck().setListener(connectivity);
         ShardProvider shards = monitor.shardProvider().orElseGet(() -> ShardProvider.of(0, List::of));
-        Callable<RestartSafety> shardSafety = RestartSafety.reader(shards, () -> monitor.report().started());
+        Callable<RestartSafety> shardSafety =
+                RestartSafety.reader(shards, () -> monitor.report().started());
         CallTracker shardCalls = new CallTracker(config.nanoTime);
         routes.addAll(new ClusterRoutes(
                         cluster.provider(), cluster.calls(), shardSafety, shardCalls, this::membersNotReady, lane, loop)

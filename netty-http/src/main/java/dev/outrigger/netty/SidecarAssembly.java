@@ -6,6 +6,7 @@ import dev.outrigger.file.WatchedResource;
 import dev.outrigger.file.internal.FileWatch;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
+import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
@@ -168,6 +169,7 @@ final class SidecarAssembly {
         try {
             fileWatch.start();
             health.warmUp(); // After the bind, so that it does not delay the first response.
+            FailureWarmUp.initialize(SidecarServer.classesOfARequest());
             server.keepSpareDescriptors();
         } catch (RuntimeException | Error e) {
             fileWatch.close();

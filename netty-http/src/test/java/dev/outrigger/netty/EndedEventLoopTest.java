@@ -34,7 +34,8 @@ final class EndedEventLoopTest {
         shutDown();
         assertThatThrownBy(() -> builder().start())
                 .isInstanceOf(SidecarStartException.class)
-                .hasMessage("event loops: shut down (expected: to run until the sidecar is closed)");
+                .hasMessage(
+                        "event loops: shut down (expected: the host's NioEventLoopGroup runs until the sidecar is closed)");
     }
 
     @Test

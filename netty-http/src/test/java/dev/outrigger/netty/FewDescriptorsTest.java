@@ -23,12 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.spi.ToolProvider;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clients of the host, or a leak, have used up the file descriptors of the process. */
-@Tag("integration")
 class FewDescriptorsTest {
 
     private static final List<String> PROBES =
@@ -55,7 +53,9 @@ class FewDescriptorsTest {
 
         for (int i = 0; i < 5; i++) {
             for (String path : PROBES) {
-                assertThat(ask(RawClient.from("127.0.0.1", plain), path)).as(path).startsWith("HTTP/1.1 200 OK");
+                assertThat(ask(RawClient.from("127.0.0.1", plain), path))
+                        .as(path)
+                        .startsWith("HTTP/1.1 200 OK");
             }
         }
         SSLSocketFactory tls = certificates.clientWithoutCertificate().getSocketFactory();

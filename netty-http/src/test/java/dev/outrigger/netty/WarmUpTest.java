@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.testing.Running;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class WarmUpTest {
 
     @Test
-    void theClassesThatDescribeAFailureAreInitialisedWhenTheStartReturns(@TempDir Path directory) throws Exception {
+    void theClassesOfAProbeAndOfAFailureAreInitialisedWhenTheStartReturns(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("classes");
         Running.toEnd(
                 List.of(
@@ -35,7 +38,7 @@ final class WarmUpTest {
         assertThat(afterStart)
                 .anyMatch(line -> line.contains("WarmUpTest$Failed"))
                 .filteredOn(line -> !line.contains("(no method)"))
-                .noneMatch(line -> line.contains("dev/outrigger/health/") || line.contains("java/util/stream/"));
+                .noneMatch(line -> line.contains("dev/outrigger/") || line.contains("java/util/stream/"));
     }
 
     /** Marks the end of the start in the JVM's log. */
@@ -48,7 +51,7 @@ final class WarmUpTest {
 
         private Node() {}
 
-        public static void main(String[] arguments) {
+        public static void main(String[] arguments) throws IOException {
             AtomicReference<HealthResult> engine = new AtomicReference<>(HealthResult.healthy());
             OpsSidecar sidecar = OpsSidecar.builder("node-1")
                     .listen("127.0.0.1", 0)
@@ -58,7 +61,18 @@ final class WarmUpTest {
             awaitReadiness(sidecar, true);
             engine.set(HealthResult.unhealthy("broken"));
             awaitReadiness(sidecar, false);
+            for (String path : List.of("/livez", "/ready?verbose", "/health", "/health/quick", "/startup")) {
+                ask(sidecar, path);
+            }
             new Failed();
+        }
+
+        private static void ask(OpsSidecar sidecar, String path) throws IOException {
+            try (Socket socket = new Socket("127.0.0.1", sidecar.address().getPort())) {
+                socket.getOutputStream()
+                        .write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+                socket.getInputStream().readAllBytes();
+            }
         }
 
         /** Without Awaitility, whose own classes would be in the log. */

@@ -189,7 +189,8 @@ class SnapshotRulesTest {
     @Test
     void theLogSaysOnceWhyATableWasClosed() throws Exception {
         LogCapture log = LogCapture.at(Level.INFO);
-        try (log; DirectoryTables tables = locking().open()) {
+        try (log;
+                DirectoryTables tables = locking().open()) {
             for (int i = 0; i < 2; i++) {
                 host.openFile(FILE, WRITE);
                 tables.snapshot(ORDERS).orElseThrow().close();

@@ -32,6 +32,19 @@ public final class FailureWarmUp {
         return describeChanges(CheckOptions.liveness());
     }
 
+    /** Initialises classes that a probe needs, with those nested in them. */
+    public static void initialize(List<Class<?>> classes) {
+        for (Class<?> outer : classes) {
+            for (Class<?> member : outer.getNestMembers()) {
+                try {
+                    Class.forName(member.getName(), true, member.getClassLoader());
+                } catch (ClassNotFoundException e) {
+                    throw new IllegalStateException(e); // It is loaded already.
+                }
+            }
+        }
+    }
+
     private static HealthReport describeChanges(CheckOptions options) {
         HealthReport healthy = report(options, true);
         HealthReport failed = report(options, false);

@@ -14,6 +14,7 @@ import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Problem;
+import dev.outrigger.http.Query;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.log.Log;
@@ -168,6 +169,7 @@ public final class HealthRoutes {
      */
     public void warmUp() {
         responseCache.prepareForDeadMonitor();
+        FailureWarmUp.initialize(List.of(ProbeQuery.class, ProbeResponses.class, Query.class, ShardPageQuery.class));
         HealthReport failed = FailureWarmUp.run();
         for (HealthReport report : List.of(failed, failed.withMonitor(MonitorState.DEAD))) {
             ProbeResponses.first(report, healthJson);

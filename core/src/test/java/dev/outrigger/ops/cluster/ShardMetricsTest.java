@@ -29,7 +29,11 @@ class ShardMetricsTest {
                     .map(id -> ShardState.unreplicated(id, ShardStatus.HEALTHY))
                     .toList());
     private final ShardMetrics metrics = new ShardMetrics(
-            provider, RestartSafety.reader(provider, () -> true), new CallTracker(nanos::get), onlyMember::get, nanos::get);
+            provider,
+            RestartSafety.reader(provider, () -> true),
+            new CallTracker(nanos::get),
+            onlyMember::get,
+            nanos::get);
 
     @Test
     void shardsThatComeAndGoAreCounted() throws Exception {

@@ -267,7 +267,9 @@ class HealthRoutesTest {
                         [-]shards failed: 2 of 2 here unavailable. %s
                         ready check failed
                         """.formatted(
-                        BuiltInReason.STARTING.action(), BuiltInReason.GATE.action(), BuiltInReason.SHARDS_UNAVAILABLE.action()));
+                        BuiltInReason.STARTING.action(),
+                        BuiltInReason.GATE.action(),
+                        BuiltInReason.SHARDS_UNAVAILABLE.action()));
         assertThat(client.getAnonymously("/ready?verbose")).contains("\n[-]gate:recovery failed: reason withheld\n");
     }
 

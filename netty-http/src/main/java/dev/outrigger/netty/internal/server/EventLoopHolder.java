@@ -26,7 +26,8 @@ public record EventLoopHolder(EventTransport transport, Optional<EventLoopGroup>
      */
     public static EventLoopHolder shared(EventLoopGroup group) {
         if (group.isShuttingDown()) {
-            throw new SidecarStartException("event loops: shut down (expected: to run until the sidecar is closed)");
+            throw new SidecarStartException("event loops: shut down (expected: the host's "
+                    + group.getClass().getSimpleName() + " runs until the sidecar is closed)");
         }
         EventLoop loop = group.next();
         return new EventLoopHolder(EventTransport.of(loop), Optional.empty(), loop);

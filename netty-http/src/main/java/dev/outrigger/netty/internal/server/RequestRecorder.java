@@ -50,10 +50,7 @@ public final class RequestRecorder {
      * @param wallClock the clock for audit events, which need milliseconds
      */
     public RequestRecorder(
-            Optional<ClientTable> clients,
-            RequestMetrics metrics,
-            CachedClock clock,
-            InstantSource wallClock) {
+            Optional<ClientTable> clients, RequestMetrics metrics, CachedClock clock, InstantSource wallClock) {
         this.clients = clients.orElse(null);
         this.unmatched = new MeteredRoute(MeteredRoute.UNMATCHED, 0, metrics.meter(MeteredRoute.UNMATCHED));
         this.clock = clock;
@@ -93,15 +90,16 @@ public final class RequestRecorder {
         boolean probe = exchange.isProbe() || (notes != null && notes.isPeriodic());
         if (AccessEvent.isEnabled(probe, outcome, status)) {
             new AccessEvent(
-                    probe,
-                    caller(head),
-                    exchange.method().label(),
-                    route.template(),
-                    subject(notes),
-                    status > 0 ? OptionalInt.of(status) : OptionalInt.empty(),
-                    outcome,
-                    nanos,
-                    exchange.responseBytes()).log();
+                            probe,
+                            caller(head),
+                            exchange.method().label(),
+                            route.template(),
+                            subject(notes),
+                            status > 0 ? OptionalInt.of(status) : OptionalInt.empty(),
+                            outcome,
+                            nanos,
+                            exchange.responseBytes())
+                    .log();
         }
         ClientTable table = clients;
         if (table == null) {
@@ -132,15 +130,16 @@ public final class RequestRecorder {
         unmatched.meter().record(Method.UNKNOWN.ordinal(), status, nanos);
         if (AccessEvent.isEnabled(false, outcome, status)) {
             new AccessEvent(
-                    false,
-                    new CallerInfo(requestId, Optional.empty(), peer.toString(), Optional.empty()),
-                    Method.UNKNOWN.label(),
-                    MeteredRoute.UNMATCHED,
-                    LogSubject.UNKNOWN,
-                    OptionalInt.of(status),
-                    outcome,
-                    nanos,
-                    bytes).log();
+                            false,
+                            new CallerInfo(requestId, Optional.empty(), peer.toString(), Optional.empty()),
+                            Method.UNKNOWN.label(),
+                            MeteredRoute.UNMATCHED,
+                            LogSubject.UNKNOWN,
+                            OptionalInt.of(status),
+                            outcome,
+                            nanos,
+                            bytes)
+                    .log();
         }
         ClientTable table = clients;
         if (table != null) {
@@ -177,14 +176,15 @@ public final class RequestRecorder {
     CompletionStage<@Nullable Void> audit(
             AuditEvent.Phase phase, RequestHead head, String template, OptionalInt status) {
         return new AuditEvent(
-                phase,
-                wallClock.instant(),
-                caller(head),
-                head.method().name(),
-                template,
-                head.path(),
-                subject(head.notesOrNull()),
-                status).log();
+                        phase,
+                        wallClock.instant(),
+                        caller(head),
+                        head.method().name(),
+                        template,
+                        head.path(),
+                        subject(head.notesOrNull()),
+                        status)
+                .log();
     }
 
     private static CallerInfo caller(RequestHead head) {

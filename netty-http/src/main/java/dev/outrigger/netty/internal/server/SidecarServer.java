@@ -1,7 +1,15 @@
 package dev.outrigger.netty.internal.server;
 
+import dev.outrigger.accesslog.AccessEvent;
+import dev.outrigger.accesslog.LogSubject;
+import dev.outrigger.accesslog.Outcome;
+import dev.outrigger.http.IpAddress;
 import dev.outrigger.log.Log;
 import dev.outrigger.netty.SidecarStartException;
+import dev.outrigger.netty.internal.dispatch.Endpoint;
+import dev.outrigger.netty.internal.http1.EncodedResponse;
+import dev.outrigger.netty.internal.http1.RequestHead;
+import dev.outrigger.netty.internal.http1.RequestParser;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -37,8 +45,7 @@ public final class SidecarServer {
     /** Used on the event loop only. */
     private final List<ScheduledFuture<?>> periodicTasks = new ArrayList<>();
 
-    private SidecarServer(
-            EventLoopHolder eventLoopHolder, List<HttpListener> listeners, Runnable healthTick) {
+    private SidecarServer(EventLoopHolder eventLoopHolder, List<HttpListener> listeners, Runnable healthTick) {
         this.eventLoopHolder = eventLoopHolder;
         this.eventLoop = eventLoopHolder.eventLoop();
         this.listeners = listeners;
@@ -53,8 +60,7 @@ public final class SidecarServer {
      * @param healthTick runs on the event loop twice per second; must not block
      * @throws SidecarStartException if one of the addresses cannot be bound; then none is
      */
-    public static SidecarServer bind(
-            List<ListenerConfig> listenerConfigs, ListenerChannel first, Runnable healthTick) {
+    public static SidecarServer bind(List<ListenerConfig> listenerConfigs, ListenerChannel first, Runnable healthTick) {
         List<HttpListener> listeners = new ArrayList<>();
         EventLoopHolder eventLoopHolder = first.eventLoopHolder();
         EventLoop eventLoop = eventLoopHolder.eventLoop();
@@ -75,6 +81,24 @@ public final class SidecarServer {
         Runnable start = server::startPeriodicTasks;
         eventLoop.execute(eventLoopHolder.ownedGroup().isPresent() ? new EventLoopRunner(eventLoop, start) : start);
         return server;
+    }
+
+    /** Returns the classes with a static initialiser that the first request needs. They must not meet a full heap. */
+    public static List<Class<?>> classesOfARequest() {
+        return List.of(
+                AccessEvent.class,
+                ClientTimeouts.class,
+                ConnectionState.class,
+                EncodedResponse.class,
+                Endpoint.class,
+                HttpConnection.class,
+                IpAddress.class,
+                LogSubject.class,
+                Outcome.class,
+                RequestHead.class,
+                RequestParser.class,
+                ResponseWriter.class,
+                SendBuffer.class);
     }
 
     /** Starts the periodic tasks, or starts them again. Netty may lose one if it has no memory to put it into its queue. */
