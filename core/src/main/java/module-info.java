@@ -49,8 +49,6 @@ module dev.outrigger.core {
             dev.outrigger.netty;
     exports dev.outrigger.ops.health to
             dev.outrigger.netty;
-    exports dev.outrigger.ops.jobs to
-            dev.outrigger.backup;
     exports dev.outrigger.ops.scrape to
             dev.outrigger.netty;
     exports dev.outrigger.shard.internal to

@@ -13,15 +13,24 @@ public final class ManualClock implements InstantSource, LongSupplier {
 
     private final AtomicLong nanos = new AtomicLong();
     private volatile Duration offset = Duration.ZERO;
+    private volatile boolean failing;
 
     @Override
     public Instant instant() {
+        if (failing) {
+            throw new OutOfMemoryError("on purpose");
+        }
         return START.plusNanos(nanos.get()).plus(offset);
     }
 
     @Override
     public long getAsLong() {
         return nanos.get();
+    }
+
+    /** Sets whether reading the wall clock fails, and with it whatever needs it. */
+    public void setFailing(boolean nextFailing) {
+        failing = nextFailing;
     }
 
     /** Advances both clocks. */

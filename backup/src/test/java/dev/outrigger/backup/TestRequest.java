@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A request for tests. A request with a body has the JSON media type. */
-record TestRequest(
+public record TestRequest(
         Method method,
         String path,
         Query query,
@@ -19,7 +19,7 @@ record TestRequest(
         byte[] body)
         implements Request {
 
-    static TestRequest of(Method method, String target, String body) {
+    public static TestRequest of(Method method, String target, String body) {
         int mark = target.indexOf('?');
         return new TestRequest(
                 method,
@@ -31,7 +31,7 @@ record TestRequest(
     }
 
     /** Returns a copy with one header and no others. */
-    TestRequest withOnlyHeader(String name, String value) {
+    public TestRequest withOnlyHeader(String name, String value) {
         return new TestRequest(method, path, query, Map.of(name, value), parameters, body);
     }
 
@@ -45,7 +45,7 @@ record TestRequest(
                 body);
     }
 
-    TestRequest withPathParameters(Map<String, String> found) {
+    public TestRequest withPathParameters(Map<String, String> found) {
         return new TestRequest(method, path, query, headers, found, body);
     }
 

@@ -1,6 +1,5 @@
 package dev.outrigger.task;
 
-import dev.outrigger.task.internal.TaskStoreException;
 import java.util.Optional;
 
 /**
@@ -26,7 +25,7 @@ public interface TaskContext {
      * returns, which takes as long as a forced write.
      *
      * @param text at most 1 MiB in UTF-8, in any format; must not contain secrets
-     * @throws TaskStoreException if the text could not be stored
+     * @throws IllegalStateException if the text could not be stored
      */
     void save(String text);
 

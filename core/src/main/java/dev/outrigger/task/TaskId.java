@@ -1,12 +1,11 @@
 package dev.outrigger.task;
 
-import dev.outrigger.task.internal.TaskQueue;
 import java.util.regex.Pattern;
 
 /**
  * Identifies a task. Safe as a segment of a URL path and as part of a file name.
  *
- * <p>The ids of a {@link TaskQueue} sort by the time of their creation, and cannot be guessed.
+ * <p>The ids of a queue sort by the time of their creation, and cannot be guessed.
  */
 public record TaskId(String value) implements Comparable<TaskId> {
 

@@ -3,8 +3,8 @@ package dev.outrigger.concurrent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.file.internal.OtherProcess;
 import dev.outrigger.log.Log;
+import dev.outrigger.testing.OtherProcess;
 import dev.outrigger.testing.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;

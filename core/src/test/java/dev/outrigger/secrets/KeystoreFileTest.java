@@ -2,7 +2,7 @@ package dev.outrigger.secrets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.file.internal.OtherProcess;
+import dev.outrigger.testing.OtherProcess;
 import dev.outrigger.testing.Timeouts;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;

@@ -19,7 +19,7 @@ public final class BoundedText {
     }
 
     /** Returns the text, truncated if it has more characters than the maximum. */
-    static String truncate(String text, int maxChars) {
+    public static String truncate(String text, int maxChars) {
         return text.length() <= maxChars ? text : text.substring(0, maxChars - 1) + "…";
     }
 }

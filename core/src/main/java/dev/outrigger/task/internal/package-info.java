@@ -1,4 +1,4 @@
-/** The task queue: its workers, leases and retries, and the stores of tasks. */
+/** The rules for names and texts that a request for a task shares with the queue, which is part of {@code outrigger-backup}. */
 @NullMarked
 package dev.outrigger.task.internal;
 

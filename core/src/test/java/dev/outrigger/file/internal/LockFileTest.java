@@ -3,6 +3,7 @@ package dev.outrigger.file.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.OtherProcess;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.URL;

@@ -2,7 +2,7 @@ package dev.outrigger.ops.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.file.internal.OtherProcess;
+import dev.outrigger.testing.OtherProcess;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.jobs.BackupRequestBody;
 import dev.outrigger.backup.internal.jobs.BackupRoutes;
 import dev.outrigger.backup.internal.jobs.ErrorMapping;
 import dev.outrigger.backup.internal.jobs.JobResponse;
+import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.transfer.RejectedRequestException;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
@@ -14,7 +15,6 @@ import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.internal.TaskQueue;
 import java.io.IOException;
 import java.util.List;
 

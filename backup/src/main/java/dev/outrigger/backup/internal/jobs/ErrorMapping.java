@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.task.TaskRefusedException;
+import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.internal.transfer.RejectedRequestException;
 import dev.outrigger.backup.store.DiskErrors;
 import dev.outrigger.backup.store.StoreException;
@@ -10,8 +12,6 @@ import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Request;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.internal.TaskRefusedException;
-import dev.outrigger.task.internal.TaskStoreException;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.internal.task.UnknownTaskException;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
@@ -7,8 +9,6 @@ import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.internal.TaskQueue;
-import dev.outrigger.task.internal.UnknownTaskException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;

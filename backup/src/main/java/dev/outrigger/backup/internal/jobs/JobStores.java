@@ -2,11 +2,11 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.restore.FilePlanStore;
 import dev.outrigger.backup.internal.restore.MonitoredPlanStore;
+import dev.outrigger.backup.internal.task.FileTaskStore;
+import dev.outrigger.backup.internal.task.TaskStore;
+import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.log.LogQueue;
-import dev.outrigger.task.internal.FileTaskStore;
-import dev.outrigger.task.internal.TaskStore;
-import dev.outrigger.task.internal.TaskStoreException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -58,6 +58,7 @@ class ArchitectureTest {
             backup.internal.manifest: backup backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.restore backup.internal.transfer
             backup.internal.restore: backup backup.internal.cluster backup.internal.jobs backup.internal.maintenance
+            backup.internal.task: backup backup.internal.cluster backup.internal.jobs
             backup.internal.transfer: backup backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.restore
             backup.location: backup
@@ -69,24 +70,24 @@ class ArchitectureTest {
                 backup.internal.manifest backup.internal.restore backup.internal.transfer backup.spi
             cluster: backup backup.peer backup.internal.cluster backup.internal.restore backup.spi cluster.internal netty ops ops.cluster ops.health
             cluster.internal: cluster netty ops.cluster ops.health
-            concurrent: backup backup.internal.cluster backup.internal.jobs file.internal health.internal ops.health secrets task.internal
+            concurrent: backup backup.internal.cluster backup.internal.jobs file.internal health.internal ops.health secrets backup.internal.task
             file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
             file.internal: backup.directory backup.internal.restore backup.store http.auth netty netty.internal.server netty.internal.tls \
-                ops.health secrets task.internal
+                ops.health secrets backup.internal.task
             health: backup backup.internal.jobs cluster cluster.internal health.internal netty ops ops.admin ops.health
             health.internal: cluster.internal health netty ops.admin ops.cluster ops.health
             http: backup backup.internal.cluster backup.internal.jobs http.auth http.internal netty netty.internal.dispatch \
-                netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.jobs ops.scrape
+                netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.scrape
             http.auth: http netty
             http.internal: backup backup.internal.jobs http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health ops.scrape
             json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.manifest backup.internal.restore cluster.internal http http.internal openapi \
-                ops.admin ops.cluster ops.health ops.jobs ops.scrape schema secrets task task.internal
+                ops.admin ops.cluster ops.health ops.scrape schema secrets task backup.internal.task
             library: backup netty
             log: accesslog backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.restore backup.internal.transfer backup.store cluster.internal concurrent file.internal health.internal metrics.internal netty netty.internal.dispatch \
-                netty.internal.server ops ops.admin ops.cluster ops.health ops.scrape secrets task.internal
-            metrics: backup backup.internal.jobs metrics.internal netty ops ops.admin ops.cluster ops.health ops.jobs
+                netty.internal.server ops ops.admin ops.cluster ops.health ops.scrape secrets backup.internal.task
+            metrics: backup backup.internal.jobs metrics.internal netty ops ops.admin ops.cluster ops.health
             metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape
             netty: netty.internal.server
             netty.internal.dispatch: netty netty.internal.server
@@ -95,19 +96,18 @@ class ArchitectureTest {
             netty.internal.tls: netty netty.internal.http1 netty.internal.server
             openapi: netty ops.admin
             ops: library backup backup.internal.cluster backup.internal.jobs netty netty.internal.server ops.admin ops.cluster \
-                ops.health ops.jobs ops.scrape
+                ops.health ops.scrape
             ops.admin: netty
             ops.cluster: netty
             ops.health: netty
-            ops.jobs: backup backup.internal.cluster
             ops.scrape: netty
             schema: http
             secrets: backup.peer backup.internal.cluster cluster cluster.internal netty ops.admin
             settings: backup netty
             shard: cluster.internal health.internal netty ops.cluster ops.health
             shard.internal: backup.internal.manifest backup.spi cluster cluster.internal ops.cluster ops.health
-            task: backup backup.internal.cluster backup.internal.jobs ops.jobs task.internal
-            task.internal: backup backup.internal.cluster backup.internal.jobs ops.jobs task
+            task: backup backup.internal.cluster backup.internal.jobs backup.internal.task
+            task.internal: backup.internal.task task
             text: backup.internal.jobs http.internal settings
             """;
 
@@ -182,7 +182,7 @@ class ArchitectureTest {
                         "dev.outrigger.backup.spi..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(HTTP, OPS, TASK));
+                .resideInAnyPackage(HTTP, OPS, TASK, "dev.outrigger.backup.internal.task.."));
     }
 
     @Test

@@ -1,0 +1,79 @@
+package dev.outrigger.backup.internal.task;
+
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * When waiting tasks are due. Stored tasks have times of the wall clock, which may jump. So this class converts the time of a task once, when
+ * the task is changed or loaded, and then measures with the monotonic clock. Safe for use by many threads.
+ */
+final class DueTimes {
+
+    /** Longer times could overflow. */
+    private static final long MAX_WAIT_NANOS = TimeUnit.DAYS.toNanos(36_525);
+
+    private final InstantSource clock;
+    private final LongSupplier nanoTime;
+    private final Map<TaskId, Long> dueNanos = new ConcurrentHashMap<>();
+    private volatile long pausedUntilNanos;
+
+    DueTimes(InstantSource clock, LongSupplier nanoTime) {
+        this.clock = clock;
+        this.nanoTime = nanoTime;
+        this.pausedUntilNanos = nanoTime.getAsLong();
+    }
+
+    /** Takes over a new version of a task. */
+    void update(Task task) {
+        if (task.state() == TaskState.PENDING) {
+            dueNanos.put(task.id(), nanoTime.getAsLong() + waitNanos(task, clock.instant()));
+        } else {
+            dueNanos.remove(task.id());
+        }
+    }
+
+    /** If the clock was set back since the task was stored, the task waits for as long as was intended then, and not longer. */
+    private static long waitNanos(Task task, Instant now) {
+        Instant from = task.updatedAt().isAfter(now) ? task.updatedAt() : now;
+        return Math.min(TimeUnit.NANOSECONDS.convert(Duration.between(from, task.due())), MAX_WAIT_NANOS);
+    }
+
+    void remove(TaskId id) {
+        dueNanos.remove(id);
+    }
+
+    /** Returns whether a task waits and is due. */
+    boolean isDue(TaskId id) {
+        Long due = dueNanos.get(id);
+        return due != null && due - nanoTime.getAsLong() <= 0;
+    }
+
+    /** Starts no tasks for some time, because the last start failed. */
+    void pause(Duration duration) {
+        pausedUntilNanos = nanoTime.getAsLong() + duration.toNanos();
+    }
+
+    boolean isPaused() {
+        return pausedUntilNanos - nanoTime.getAsLong() > 0;
+    }
+
+    /** Returns the time until the pause ends, or until the next task is due that is not due yet. */
+    Optional<Duration> untilNext() {
+        long now = nanoTime.getAsLong();
+        return Stream.concat(dueNanos.values().stream(), Stream.of(pausedUntilNanos))
+                .map(due -> due - now)
+                .filter(wait -> wait > 0)
+                .min(Long::compare)
+                .map(Duration::ofNanos);
+    }
+}

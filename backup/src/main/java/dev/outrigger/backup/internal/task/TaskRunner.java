@@ -1,0 +1,131 @@
+package dev.outrigger.backup.internal.task;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.outrigger.log.Log;
+import dev.outrigger.log.LogEntry;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskFailure;
+import dev.outrigger.task.TaskHandler;
+import dev.outrigger.task.TaskResult;
+import java.time.Instant;
+
+/** Runs handlers and returns the outcome. No exception of a handler gets past this class. */
+final class TaskRunner {
+
+    private static final Log LOG = Log.of("outrigger.task");
+
+    /** Shown instead of the message of an unexpected exception, which may contain class names, paths or secrets. */
+    private static final String UNEXPECTED = "Failed unexpectedly; the log has the reason under this id";
+
+    private static final String NO_MEMORY = "This node has no memory left";
+
+    /** A task that waits is logged about once an hour. */
+    private static final int LOGGED_WAITS = 12;
+
+    private final Backoff backoff;
+
+    /** Computes the next version of a task at the end of an attempt. */
+    @FunctionalInterface
+    interface Outcome {
+
+        Task apply(Task task, Instant now);
+    }
+
+    TaskRunner(Backoff backoff) {
+        this.backoff = backoff;
+    }
+
+    /** Runs a handler for one attempt. */
+    Outcome run(TaskHandler handler, TaskAttempt attempt) {
+        try {
+            TaskResult result = requireNonNull(handler.run(attempt), "result");
+            return (task, now) -> TaskTransitions.completed(task, result, now);
+        } catch (TaskFailure e) {
+            return outcomeOfFailure(attempt, e);
+        } catch (Exception
+                | OutOfMemoryError e) { // Foreign code: this only ends the attempt, and memory may come back.
+            // An interrupt was meant for this attempt, and must not affect the next one on this thread.
+            Thread.interrupted();
+            return e instanceof OutOfMemoryError
+                    ? outcomeWithoutMemory(attempt, e)
+                    : outcomeOfException(attempt, e, UNEXPECTED);
+        } catch (Throwable e) { // Any other Error is probably permanent, and must not end the worker thread.
+            log(attempt, e);
+            return (task, now) -> TaskTransitions.failed(task, UNEXPECTED, now);
+        }
+    }
+
+    /** Returns the outcome of an attempt that ended before this class could return one, probably since there was no memory. */
+    Outcome withoutOutcome(TaskAttempt attempt) {
+        return outcomeWithoutMemory(attempt, new IllegalStateException("the attempt has no outcome"));
+    }
+
+    /** The task waits, because nobody knows how long the memory is full. */
+    private Outcome outcomeWithoutMemory(TaskAttempt attempt, Throwable reason) {
+        return attempt.mayWait() && !attempt.isStopping()
+                ? outcomeOfFailure(attempt, TaskFailure.waiting(NO_MEMORY, reason))
+                : outcomeOfException(attempt, reason, NO_MEMORY);
+    }
+
+    private Outcome outcomeOfFailure(TaskAttempt attempt, TaskFailure failure) {
+        String error = String.valueOf(failure.getMessage());
+        if (failure.kind() == TaskFailure.Kind.RETRYABLE) {
+            return outcomeOfException(attempt, failure, error);
+        }
+        if (failure.kind() == TaskFailure.Kind.WAITING && attempt.mayWait()) {
+            return outcomeOfWait(attempt, error, String.valueOf(failure.getCause()));
+        }
+        log(attempt, failure);
+        return (task, now) -> TaskTransitions.failed(task, error, now);
+    }
+
+    /** @param reason for the log: may contain paths of the machine */
+    private Outcome outcomeOfWait(TaskAttempt attempt, String error, String reason) {
+        int waits = attempt.task().waits();
+        if (waits % LOGGED_WAITS == 0 && !attempt.isStopping()) {
+            entry(attempt.task())
+                    .with("reason", reason)
+                    .log(attempt.task().type() + " waits, and is tried again: " + error);
+        }
+        return (task, now) -> task.cancelRequested() || attempt.isCanceled()
+                ? TaskTransitions.canceled(task, now)
+                : TaskTransitions.waiting(task, error, now.plus(backoff.delayAfterWaits(waits + 1)), now);
+    }
+
+    /** If the handler was asked to stop, the exception is the expected reaction and not a failure. */
+    private Outcome outcomeOfException(TaskAttempt attempt, Throwable exception, String error) {
+        if (attempt.isCanceled()) {
+            return TaskTransitions::canceled;
+        }
+        if (attempt.isStopping()) {
+            return TaskTransitions::released;
+        }
+        log(attempt, exception);
+        return (task, now) -> failedOrRescheduled(task, error, now);
+    }
+
+    /** The task is tried again if it has attempts left and is not canceled. */
+    private Task failedOrRescheduled(Task task, String error, Instant now) {
+        if (task.cancelRequested()) {
+            return TaskTransitions.canceled(task, now);
+        }
+        return task.attempts() >= task.maxAttempts()
+                ? TaskTransitions.failed(task, error, now)
+                : TaskTransitions.rescheduled(task, error, now.plus(backoff.delayAfter(task.attempts())), now);
+    }
+
+    private static void log(TaskAttempt attempt, Throwable reason) {
+        Task task = attempt.task();
+        entry(task)
+                .cause(reason)
+                .log("Attempt " + task.attempts() + " at " + task.type() + " " + task.id() + " failed");
+    }
+
+    private static LogEntry entry(Task task) {
+        return LogEntry.warn(LOG)
+                .with("task", task.id())
+                .with("type", task.type())
+                .with("attempt", task.attempts());
+    }
+}

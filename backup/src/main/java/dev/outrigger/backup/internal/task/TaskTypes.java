@@ -1,0 +1,56 @@
+package dev.outrigger.backup.internal.task;
+
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskHandler;
+import dev.outrigger.task.TaskOptions;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The task types with a handler, and the number of ended tasks of each. Safe for use by any thread. */
+final class TaskTypes {
+
+    /** Counts all types without a handler, so that unexpected stored tasks create no new metrics. */
+    static final String UNKNOWN = "unknown";
+
+    private final Map<String, Entry> entries;
+    private final Map<String, Long> completed = new ConcurrentHashMap<>();
+    private final Map<String, Long> failed = new ConcurrentHashMap<>();
+
+    record Entry(TaskOptions options, TaskHandler handler) {}
+
+    TaskTypes(Map<String, Entry> entries) {
+        this.entries = Map.copyOf(entries);
+        entries.keySet().forEach(type -> completed.put(type, 0L));
+        entries.keySet().forEach(type -> failed.put(type, 0L));
+        failed.put(UNKNOWN, 0L);
+    }
+
+    Optional<Entry> find(String type) {
+        return Optional.ofNullable(entries.get(type));
+    }
+
+    /** Returns whether the handler has to clean up when a waiting task of this type is canceled. */
+    boolean needsCleanup(String type) {
+        return find(type).filter(entry -> entry.options().cleanupOnCancel()).isPresent();
+    }
+
+    /** Counts an ended task. */
+    void countEnded(Task task) {
+        switch (task.state()) {
+            case COMPLETED -> completed.computeIfPresent(task.type(), (type, count) -> count + 1);
+            case FAILED -> failed.merge(entries.containsKey(task.type()) ? task.type() : UNKNOWN, 1L, Long::sum);
+            case PENDING, RUNNING, CANCELED -> {
+                // Not counted.
+            }
+        }
+    }
+
+    Map<String, Long> completed() {
+        return completed;
+    }
+
+    Map<String, Long> failed() {
+        return failed;
+    }
+}

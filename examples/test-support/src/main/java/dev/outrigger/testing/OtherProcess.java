@@ -1,0 +1,28 @@
+package dev.outrigger.testing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Runs a small program in a process of its own. */
+public final class OtherProcess {
+
+    private OtherProcess() {}
+
+    /** Calls the main method of a class with one argument. Returns what it has printed if it has failed, otherwise nothing. */
+    public static String errorOf(Class<?> program, Path argument) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx32m",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        program.getName(),
+                        argument.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        return process.waitFor() == 0 ? "" : output;
+    }
+}
