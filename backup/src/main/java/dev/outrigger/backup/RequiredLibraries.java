@@ -24,9 +24,9 @@ final class RequiredLibraries {
 
     private static List<Library> libraries(Collection<? extends Location> roots) {
         List<Library> needed = new ArrayList<>(List.of(
-                Library.of("zstd-jni", "com.github.luben.zstd.Zstd", "1.5.5-11"),
+                Library.of("com.github.luben:zstd-jni", "com.github.luben.zstd.Zstd", "1.5.5-11"),
                 Library.of(
-                        "commons-compress",
+                        "org.apache.commons:commons-compress",
                         "org.apache.commons.compress.archivers.tar.TarArchiveInputStream",
                         "1.25")));
         // A host that uses directories only may exclude the AWS SDK, its largest dependency.

@@ -3,85 +3,81 @@ package dev.outrigger.library;
 import dev.outrigger.ops.UnsupportedLibraryException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.module.ModuleDescriptor;
+import java.net.URL;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.StringJoiner;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * A library on the class path, which may be older than the one this project was compiled with.
  *
- * @param found its version; empty where its jar does not say, as some that were repackaged
+ * @param found its version; empty where its jar does not say, or is that of a node
  * @param needed the lowest version that works
  */
 public record Library(String name, Optional<String> found, String needed) {
 
-    /** Classes of four libraries. Only somebody who has combined their jars has two of them in one. */
-    private static final List<String> SEPARATE_CLASSES = List.of(
-            "dev.outrigger.library.Library",
-            "io.netty.channel.EventLoopGroup",
-            "com.fasterxml.jackson.core.JsonFactory",
-            "org.slf4j.Logger");
+    /**
+     * Returns the library that a class comes from; its version is {@code missing} if there is no such class.
+     *
+     * @param artifact group and artifact, with a colon in between
+     */
+    public static Library of(String artifact, String className, String needed) {
+        return new Library(idOf(artifact), version(artifact, className), needed);
+    }
 
-    /** Returns the library that a class comes from; its version is {@code missing} if there is no such class. */
-    public static Library of(String name, String className, String needed) {
-        return of(name, className, needed, Library::moduleVersion);
+    /** Like {@link #of}, for a library that not every host needs. The message says for what purpose. */
+    public static Library ofArtifact(String artifact, String purpose, String className, String needed) {
+        return new Library(artifact + ", " + purpose, version(artifact, className), needed);
+    }
+
+    private static String idOf(String artifact) {
+        return artifact.substring(artifact.indexOf(':') + 1);
     }
 
     /**
-     * Returns a library whose jar has its version only in the file that Maven adds, such as those of the AWS SDK.
-     *
-     * @param artifact group and artifact, with a colon in between
-     * @param purpose what needs the library, for the message
+     * Only a jar with the library's name is asked for a version. In the jar of a node, the manifest and the module descriptor are the
+     * node's, and the file of Maven may be that of a relocated copy.
      */
-    public static Library ofArtifact(String artifact, String purpose, String className, String needed) {
-        return of(artifact + ", " + purpose, className, needed, type -> mavenVersion(type, artifact));
-    }
-
-    private static Library of(
-            String name, String className, String needed, Function<Class<?>, Optional<String>> otherVersion) {
+    private static Optional<String> version(String artifact, String className) {
         try {
             Class<?> type = Class.forName(className, false, Library.class.getClassLoader());
-            String version =
-                    isInCombinedJar(className) ? null : type.getPackage().getImplementationVersion();
-            return new Library(name, version == null ? otherVersion.apply(type) : Optional.of(version), needed);
-        } catch (ClassNotFoundException e) {
-            return new Library(name, Optional.of("missing"), needed);
-        }
-    }
-
-    /** In a jar with several libraries, the manifest has the version of that jar, which is often the one of a node. */
-    private static boolean isInCombinedJar(String className) {
-        Optional<String> jar = jarOf(className);
-        return SEPARATE_CLASSES.stream()
-                .anyMatch(other -> !other.equals(className) && jar.isPresent() && jar.equals(jarOf(other)));
-    }
-
-    /** Returns the address of the jar or directory that has a class. Does not load the class, which may need others that are missing. */
-    private static Optional<String> jarOf(String className) {
-        String file = className.replace('.', '/') + ".class";
-        return Optional.ofNullable(Library.class.getClassLoader().getResource(file))
-                .map(address -> address.toString().replace(file, ""));
-    }
-
-    private static Optional<String> moduleVersion(Class<?> type) {
-        return Optional.ofNullable(type.getModule().getDescriptor()).flatMap(module -> module.rawVersion());
-    }
-
-    private static Optional<String> mavenVersion(Class<?> type, String artifact) {
-        String file = "/META-INF/maven/" + artifact.replace(':', '/') + "/pom.properties";
-        try (InputStream in = type.getResourceAsStream(file)) {
-            Properties properties = new Properties();
-            if (in != null) {
-                properties.load(in);
+            String address = String.valueOf(type.getResource("/" + className.replace('.', '/') + ".class"));
+            String jar = address.substring(0, Math.max(0, address.lastIndexOf("!/")));
+            if (!jar.substring(jar.lastIndexOf('/') + 1).contains(idOf(artifact))) {
+                return Optional.empty();
             }
-            return Optional.ofNullable(properties.getProperty("version"));
+            if (idOf(artifact).equals(type.getPackage().getImplementationTitle())) {
+                return Optional.ofNullable(type.getPackage().getImplementationVersion());
+            }
+            // A module has no manifest, and zstd-jni no file of Maven. Its module is com.github.luben.zstd_jni.
+            ModuleDescriptor module = type.getModule().getDescriptor();
+            if (module != null && module.name().endsWith(idOf(artifact).replace('-', '_'))) {
+                return module.rawVersion();
+            }
+            return mavenVersion(jar, artifact);
+        } catch (ClassNotFoundException e) {
+            return Optional.of("missing");
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<String> mavenVersion(String jar, String artifact) throws IOException {
+        String file = "META-INF/maven/" + artifact.replace(':', '/') + "/pom.properties";
+        Properties properties = new Properties();
+        for (URL found : Collections.list(Library.class.getClassLoader().getResources(file))) {
+            if (found.toString().startsWith(jar + "!/")) {
+                try (InputStream in = found.openStream()) {
+                    properties.load(in);
+                }
+            }
+        }
+        return Optional.ofNullable(properties.getProperty("version"));
     }
 
     /**

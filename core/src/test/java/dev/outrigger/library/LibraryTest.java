@@ -1,10 +1,10 @@
 package dev.outrigger.library;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import dev.outrigger.ops.UnsupportedLibraryException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +12,9 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
@@ -22,9 +24,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 
 class LibraryTest {
+
+    private static final String UNKNOWN = "slf4j-api: unknown version (expected: >= 1.7.26)";
+    private static final Map<String, String> OLD_POM =
+            Map.of("META-INF/maven/org.slf4j/slf4j-api/pom.properties", "version=1.5");
+
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @CsvSource({
@@ -60,54 +70,72 @@ class LibraryTest {
 
     @Test
     void theVersionIsThatOfTheJar() {
-        assertThat(Library.of("jackson-core", "com.fasterxml.jackson.core.JsonFactory", "2.13")
+        assertThat(Library.of(
+                                "com.fasterxml.jackson.core:jackson-core",
+                                "com.fasterxml.jackson.core.JsonFactory",
+                                "2.13")
                         .toString())
                 .matches("jackson-core: 2\\.\\d+\\.\\d+ \\(expected: >= 2\\.13\\)");
     }
 
-    @Test
-    void aNodeInOneJarWithAllLibrariesMayHaveAnyVersion(@TempDir Path directory) throws Exception {
-        URL node = jar(directory.resolve("node.jar"), Library.class, UnsupportedLibraryException.class, Logger.class);
-        assertThat(slf4jIn(node)).isEqualTo("slf4j-api: unknown version (expected: >= 1.7.26)");
+    @ParameterizedTest
+    @ValueSource(strings = {"node.jar", "slf4j-api-demo.jar"})
+    void aNodeInOneJarWithALibraryMayHaveAnyVersion(String name) throws Exception {
+        assertThat(slf4jIn(jar(name, "node", Map.of(), Logger.class))).isEqualTo(UNKNOWN);
     }
 
     @Test
-    void aNodeInOneJarWithoutThisLibraryMayHaveAnyVersion(@TempDir Path directory) throws Exception {
-        URL node = jar(directory.resolve("node.jar"), Logger.class, JsonFactory.class);
-        URL outrigger = jar(directory.resolve("outrigger.jar"), Library.class, UnsupportedLibraryException.class);
-        assertThat(slf4jIn(node, outrigger)).isEqualTo("slf4j-api: unknown version (expected: >= 1.7.26)");
+    void theManifestOfALibraryHasItsVersion() throws Exception {
+        assertThat(slf4jIn(jar("slf4j-api.jar", "slf4j-api", Map.of(), Logger.class)))
+                .isEqualTo("slf4j-api: 1.0 (expected: >= 1.7.26)");
     }
 
     @Test
-    void aLibraryInAJarOfItsOwnHasItsVersion(@TempDir Path directory) throws Exception {
-        URL slf4j = jar(directory.resolve("slf4j.jar"), Logger.class);
-        URL outrigger = jar(directory.resolve("outrigger.jar"), Library.class, UnsupportedLibraryException.class);
-        assertThat(slf4jIn(slf4j, outrigger)).isEqualTo("slf4j-api: 1.0 (expected: >= 1.7.26)");
+    void theFileOfMavenCountsMoreThanTheManifest() throws Exception {
+        assertThat(slf4jIn(jar("org.slf4j-slf4j-api-1.5.jar", "other", OLD_POM, Logger.class)))
+                .isEqualTo("slf4j-api: 1.5 (expected: >= 1.7.26)");
     }
 
-    /** Creates a jar of version 1.0 with these classes. */
-    private static URL jar(Path file, Class<?>... types) throws IOException {
+    /** Many clients of databases have relocated libraries in their jars, with the files of Maven in the old place. */
+    @Test
+    void theFileOfMavenOfARelocatedCopyDoesNotCount() throws Exception {
+        URL client = jar("client.jar", "client", OLD_POM);
+        assertThat(slf4jIn(client, jar("slf4j-api.jar", "other", Map.of(), Logger.class)))
+                .isEqualTo(UNKNOWN);
+        assertThat(slf4jIn(jar("node.jar", "node", OLD_POM, Logger.class))).isEqualTo(UNKNOWN);
+    }
+
+    /** Creates a jar of version 1.0 with these files and classes. */
+    private URL jar(String name, String title, Map<String, String> files, Class<?>... types) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_TITLE, title);
         manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_VERSION, "1.0");
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file), manifest)) {
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(directory.resolve(name)), manifest)) {
+            for (var file : files.entrySet()) {
+                jar.putNextEntry(new JarEntry(file.getKey()));
+                jar.write(file.getValue().getBytes(UTF_8));
+            }
             for (Class<?> type : types) {
-                String name = type.getName().replace('.', '/') + ".class";
-                jar.putNextEntry(new JarEntry(name));
-                try (InputStream content = type.getResourceAsStream("/" + name)) {
+                String file = type.getName().replace('.', '/') + ".class";
+                jar.putNextEntry(new JarEntry(file));
+                try (InputStream content = type.getResourceAsStream("/" + file)) {
                     content.transferTo(jar);
                 }
             }
         }
-        return file.toUri().toURL();
+        return directory.resolve(name).toUri().toURL();
     }
 
-    /** Returns what a process with this class path says of SLF4J. */
-    private static String slf4jIn(URL... classPath) throws Exception {
+    /** Returns what a process with core and these jars says of SLF4J. */
+    private static String slf4jIn(URL... jars) throws Exception {
+        URL[] classPath = Arrays.copyOf(jars, jars.length + 1);
+        classPath[jars.length] =
+                Library.class.getProtectionDomain().getCodeSource().getLocation();
         try (URLClassLoader loader = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
             return loader.loadClass(Library.class.getName())
                     .getMethod("of", String.class, String.class, String.class)
-                    .invoke(null, "slf4j-api", Logger.class.getName(), "1.7.26")
+                    .invoke(null, "org.slf4j:slf4j-api", Logger.class.getName(), "1.7.26")
                     .toString();
         }
     }
@@ -123,8 +151,8 @@ class LibraryTest {
 
     @Test
     void aLibraryThatIsMissingIsNamed() {
-        assertThatThrownBy(
-                        () -> Library.requireAll(List.of(Library.of("zstd-jni", "com.github.luben.None", "1.5.5-11"))))
+        assertThatThrownBy(() -> Library.requireAll(
+                        List.of(Library.of("com.github.luben:zstd-jni", "com.github.luben.None", "1.5.5-11"))))
                 .hasMessage("zstd-jni: missing (expected: >= 1.5.5-11)");
     }
 }

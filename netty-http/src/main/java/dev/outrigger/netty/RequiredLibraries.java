@@ -29,8 +29,8 @@ final class RequiredLibraries {
 
     private static List<Library> libraries() {
         return List.of(
-                Library.of("netty-transport", "io.netty.channel.EventLoopGroup", "4.1.86"),
-                Library.of("jackson-core", "com.fasterxml.jackson.core.JsonFactory", "2.13"),
-                Library.of("slf4j-api", "org.slf4j.Logger", "1.7.26"));
+                Library.of("io.netty:netty-transport", "io.netty.channel.EventLoopGroup", "4.1.86"),
+                Library.of("com.fasterxml.jackson.core:jackson-core", "com.fasterxml.jackson.core.JsonFactory", "2.13"),
+                Library.of("org.slf4j:slf4j-api", "org.slf4j.Logger", "1.7.26"));
     }
 }
