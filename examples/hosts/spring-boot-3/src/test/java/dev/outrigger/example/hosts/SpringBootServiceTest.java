@@ -7,17 +7,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.outrigger.example.hosts.check.HostCheck;
 import dev.outrigger.netty.OpsSidecar;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.actuate.health.CompositeHealthContributor;
+import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthContributorRegistry;
 import org.springframework.boot.actuate.health.HealthEndpoint;
+import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.StaticApplicationContext;
 
 final class SpringBootServiceTest {
+
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     @Test
     void theSidecarWorksAndLeavesNothing() throws Exception {
@@ -31,6 +43,73 @@ final class SpringBootServiceTest {
             };
             HostCheck.run(SidecarConfiguration.class, parts, "jvm_memory_used_bytes");
         }
+    }
+
+    @Test
+    void anyIndicatorIsACheckWithItsError() {
+        SpringApplication application = new SpringApplication(ServiceWithoutSidecar.class, SidecarConfiguration.class);
+        application.addInitializers(oddIndicators());
+        try (var service = application.run("--server.port=0", "--sidecar.port=0", "--logging.level.root=off")) {
+            OpsSidecar sidecar = service.getBean(OpsSidecar.class);
+            Map<String, String> expected = Map.of(
+                    "Order-Queue",
+                    "DOWN: java.lang.IllegalStateException: Order Queue is full",
+                    "Order-Queue-2",
+                    "Order:Queue is full",
+                    "application",
+                    "\"healthy\"",
+                    "application-2",
+                    "applicationHealthIndicator is full",
+                    "traffic-2",
+                    "traffic is full",
+                    "hidden",
+                    "_hidden is full",
+                    "indicator",
+                    "队列 is full",
+                    "x".repeat(56),
+                    "x1 is full",
+                    "x".repeat(56) + "-2",
+                    "x2 is full",
+                    "databases",
+                    "DOWN, orders is DOWN: java.lang.IllegalStateException: orders is full");
+            expected.forEach((check, text) -> await().untilAsserted(() -> {
+                String answer = get(sidecar, "/health/checks/" + check);
+                assertTrue(answer.contains(text), check + ": " + answer);
+            }));
+            await().until(() -> get(sidecar, "/health/checks/none").contains("\"healthy\""));
+            await().until(sidecar::isReady);
+            sidecar.close(Duration.ZERO);
+        }
+    }
+
+    private static ApplicationContextInitializer<ConfigurableApplicationContext> oddIndicators() {
+        return context -> {
+            var beans = context.getBeanFactory();
+            String tooLong = "x".repeat(70);
+            for (String name : List.of(
+                    "Order Queue",
+                    "Order:Queue",
+                    "applicationHealthIndicator",
+                    "traffic",
+                    "_hidden",
+                    "队列",
+                    tooLong + 1,
+                    tooLong + 2)) {
+                beans.registerSingleton(name, full(name));
+            }
+            beans.registerSingleton("databases", CompositeHealthContributor.fromMap(Map.of("orders", full("orders"))));
+            beans.registerSingleton("none", CompositeHealthContributor.fromMap(Map.of()));
+        };
+    }
+
+    private static HealthIndicator full(String name) {
+        return () -> Health.down(new IllegalStateException(name + " is full")).build();
+    }
+
+    private static String get(OpsSidecar sidecar, String path) throws Exception {
+        URI uri = URI.create("http://127.0.0.1:" + sidecar.address().getPort() + path);
+        return CLIENT.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     @Test

@@ -14,10 +14,15 @@ import dev.outrigger.metrics.PrometheusSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.HashSet;
+import java.util.Set;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.IndicatedHealthDescriptor;
 import org.springframework.boot.health.contributor.HealthContributors;
 import org.springframework.boot.health.registry.HealthContributorRegistry;
 import org.springframework.boot.health.registry.ReactiveHealthContributorRegistry;
@@ -46,15 +51,42 @@ class SidecarConfiguration {
                         readiness().interval(ofSeconds(1)),
                         () -> result(app.getReadinessState(), ACCEPTING_TRAFFIC))
                 .metrics(PrometheusSource.of(meters.getPrometheusRegistry()));
+        Set<String> taken = new HashSet<>(Set.of("application", "traffic"));
         // Each indicator of the actuator is a check of its own, so one that hangs delays no other.
         for (var indicator : HealthContributors.of(indicators, reactiveIndicators.asHealthContributors())) {
             String name = indicator.name();
-            ops.check(
-                    name,
-                    readiness().nonCritical(),
-                    () -> result(health.healthForPath(name).getStatus(), UP));
+            ops.check(checkName(name, taken), readiness().nonCritical(), () -> {
+                HealthDescriptor found = health.healthForPath(name); // null for a composite without parts
+                return found == null || found.getStatus().equals(UP) ? healthy() : unhealthy(reason(found));
+            });
         }
         return ops;
+    }
+
+    /** A bean can have any name. That of a check is unique, and has at most 63 letters, digits or {@code . _ -}. */
+    private static String checkName(String indicator, Set<String> taken) {
+        String clean = indicator.replaceAll("[^A-Za-z0-9._-]+", "-").replaceFirst("^[._-]+", "");
+        String name = clean.isEmpty() ? "indicator" : clean.substring(0, Math.min(clean.length(), 56));
+        String unique = name;
+        for (int number = 2; !taken.add(unique); number++) {
+            unique = name + "-" + number;
+        }
+        return unique;
+    }
+
+    /** Returns the status with the indicator's error, or with its parts that are not up. */
+    private static String reason(HealthDescriptor health) {
+        StringBuilder reason = new StringBuilder(health.getStatus().getCode());
+        if (health instanceof IndicatedHealthDescriptor one && !one.getDetails().isEmpty()) {
+            reason.append(": ").append(one.getDetails().getOrDefault("error", one.getDetails()));
+        } else if (health instanceof CompositeHealthDescriptor composite) {
+            composite.getComponents().forEach((name, part) -> {
+                if (!part.getStatus().equals(UP)) {
+                    reason.append(", " + name + " is " + reason(part));
+                }
+            });
+        }
+        return reason.toString();
     }
 
     private static HealthResult result(Object state, Object expected) {
