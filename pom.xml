@@ -109,7 +109,6 @@
                 <groupId>dev.outrigger</groupId>
                 <artifactId>outrigger-netty-libraries</artifactId>
                 <version>${project.version}</version>
-                <type>pom</type>
             </dependency>
             <dependency>
                 <groupId>dev.outrigger</groupId>

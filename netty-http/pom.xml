@@ -23,7 +23,6 @@
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-netty-libraries</artifactId>
-            <type>pom</type>
         </dependency>
 
         <!-- The parser is compared with this codec. -->

@@ -13,9 +13,8 @@
 
     <!-- A level of the dependency tree, without code. Of two versions of a library, Maven picks the one that is nearer to the host. If
          netty-http named these itself, a host that has Netty through its database would get a mixture of both versions; with it, Cassandra
-         does not start. -->
+         does not start. It has an empty jar, because Gradle puts a dependency of the type "pom" among the jars, where tools refuse it. -->
     <artifactId>outrigger-netty-libraries</artifactId>
-    <packaging>pom</packaging>
 
     <name>Outrigger Netty Libraries</name>
     <description>The Netty artifacts that outrigger-netty-http needs, where the host has none</description>
