@@ -110,6 +110,13 @@ module=(--module-path "$project/target/node-1.0.jar:$project/target/dependency" 
 run module NIO java "${module[@]}"
 run all-modules epoll java --add-modules ALL-MODULE-PATH "${module[@]}"
 
+# The AWS SDK and its HTTP client have no descriptors, so ours must require what they need of the JDK. Netty works without jdk.unsupported.
+java --show-module-resolution --dry-run "${module[@]}" >"$work/resolved"
+needed=$(jdeps --print-module-deps --ignore-missing-deps --multi-release 17 "$project/target/plain.jar")
+for name in ${needed//,/ }; do
+    if [[ $name != java.base && $name != jdk.unsupported ]] && ! grep -qF " $name jrt:" "$work/resolved"; then fail "no module requires $name"; fi
+done
+
 if command -v gradle >/dev/null; then
     echo 'rootProject.name = "node"' >"$project/settings.gradle.kts"
     { echo 'plugins { application }' && snippet docs/packaging.md kotlin 1 && snippet docs/packaging.md kotlin 2; } >"$project/build.gradle.kts"
