@@ -1,12 +1,13 @@
 package dev.outrigger.backup.internal.task;
 
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import dev.outrigger.log.Log;
+import dev.outrigger.log.LogQueue;
+import dev.outrigger.testing.Timeouts;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -16,8 +17,6 @@ import org.slf4j.LoggerFactory;
 
 /** Captures what the task queue logs during a test. */
 public final class TaskLog extends AppenderBase<ILoggingEvent> implements BeforeEachCallback, AfterEachCallback {
-
-    private static final String MARK = "all before this is written";
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("outrigger.task");
     private final List<ILoggingEvent> events = new CopyOnWriteArrayList<>();
@@ -66,8 +65,7 @@ public final class TaskLog extends AppenderBase<ILoggingEvent> implements Before
     }
 
     private void awaitWritten() {
-        Log.of(logger.getName()).warn(MARK);
-        await().until(() -> events.removeIf(event -> event.getFormattedMessage().equals(MARK)));
+        assertThat(LogQueue.flush(Timeouts.WAIT)).as("the log is written").isTrue();
     }
 
     @Override

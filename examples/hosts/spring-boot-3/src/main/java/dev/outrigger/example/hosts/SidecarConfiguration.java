@@ -14,6 +14,7 @@ import dev.outrigger.metrics.PrometheusSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.HashSet;
 import java.util.Set;
 import org.springframework.beans.factory.annotation.Value;
@@ -88,6 +89,12 @@ class SidecarConfiguration {
 
     private static HealthResult result(Object state, Object expected) {
         return state.equals(expected) ? healthy() : unhealthy(state.toString());
+    }
+
+    /** In this registry, a meter that throws or hangs costs only its own metric. */
+    @Bean
+    static PrometheusRegistry prometheusRegistry() {
+        return PrometheusSource.newRegistry();
     }
 
     @Bean

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.outrigger.example.hosts.check.HostCheck;
 import dev.outrigger.netty.OpsSidecar;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -78,6 +79,20 @@ final class SpringBootServiceTest {
             }));
             await().until(() -> get(sidecar, "/health/checks/none").contains("\"healthy\""));
             await().until(sidecar::isReady);
+            sidecar.close(Duration.ZERO);
+        }
+    }
+
+    @Test
+    void aCounterBelowZeroCostsOnlyItself() throws Exception {
+        SpringApplication application = new SpringApplication(ServiceWithoutSidecar.class, SidecarConfiguration.class);
+        try (var service = application.run("--server.port=0", "--sidecar.port=0", "--logging.level.root=off")) {
+            OpsSidecar sidecar = service.getBean(OpsSidecar.class);
+            FunctionCounter.builder("overflown", sidecar, any -> -1)
+                    .register(service.getBean(PrometheusMeterRegistry.class));
+            String metrics = get(sidecar, "/metrics");
+            assertTrue(metrics.contains("\njvm_memory_used_bytes{"), metrics);
+            assertTrue(metrics.contains("outrigger_scrape_errors_total{source=\"prometheus\"} 1\n"), metrics);
             sidecar.close(Duration.ZERO);
         }
     }
