@@ -31,10 +31,17 @@
             <artifactId>prometheus-metrics-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- For hosts that enable the protobuf format: the first has the writer, the second its implementation. -->
         <dependency>
             <groupId>io.prometheus</groupId>
             <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-            <scope>test</scope>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-exposition-formats</artifactId>
+            <scope>runtime</scope>
+            <optional>true</optional>
         </dependency>
         <dependency>
             <groupId>io.prometheus</groupId>

@@ -35,6 +35,12 @@
             <version>1.3.10</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
+            <version>1.3.10</version>
+            <scope>test</scope>
+        </dependency>
 
         <dependency>
             <groupId>dev.outrigger</groupId>

@@ -64,6 +64,7 @@ module dev.outrigger.core {
     requires org.slf4j;
     requires static io.prometheus.metrics.config;
     requires static io.prometheus.metrics.model;
+    requires static io.prometheus.writer.text;
     requires static jdk.jfr;
     requires static transitive org.jspecify;
     requires transitive simpleclient;

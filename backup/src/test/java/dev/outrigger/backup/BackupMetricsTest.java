@@ -44,7 +44,7 @@ class BackupMetricsTest {
 
     @Test
     void allMetricFamiliesExistFromTheStart() {
-        for (ExpositionFormat format : ExpositionFormat.values()) {
+        for (ExpositionFormat format : List.of(ExpositionFormat.TEXT_0_0_4, ExpositionFormat.OPENMETRICS_1_0_0)) {
             List<String> lines = MetricsText.of(node, format);
             assertThat(lines)
                     .filteredOn(line -> line.contains("scrape_errors_total{"))

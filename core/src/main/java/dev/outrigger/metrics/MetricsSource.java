@@ -18,7 +18,7 @@ import java.util.List;
 public interface MetricsSource {
 
     /**
-     * Returns the families of this source, each name once.
+     * Returns the families of this source. Those with the same name and type are served as one.
      *
      * @throws Exception if they cannot be collected now
      */

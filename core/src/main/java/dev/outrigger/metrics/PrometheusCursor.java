@@ -1,6 +1,7 @@
 package dev.outrigger.metrics;
 
 import dev.outrigger.metrics.internal.CanonicalFloat;
+import dev.outrigger.metrics.internal.DataPointCursor;
 import dev.outrigger.metrics.internal.EncodedLabels;
 import dev.outrigger.metrics.internal.FamilyName;
 import dev.outrigger.metrics.internal.LabelEncoder;
@@ -27,7 +28,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Walks over the data points of one family of client_java 1.x, and writes all lines of one with each step, from its own strings. */
-final class PrometheusCursor implements SampleCursor {
+final class PrometheusCursor implements DataPointCursor {
 
     private static final int PREFETCH_POINTS = 32;
 
@@ -89,6 +90,7 @@ final class PrometheusCursor implements SampleCursor {
         DataPointSnapshot point = points.get(next++);
         names.labels = point.getLabels();
         values.labels = point.getLabels();
+        extraLabel(null, ""); // The point before may have failed.
         labels.next(names, values);
         if (point instanceof CounterDataPointSnapshot counter) {
             line(out, SampleSuffix.TOTAL, counter.getValue(), counter, counter.getExemplar());
@@ -109,6 +111,11 @@ final class PrometheusCursor implements SampleCursor {
             line(out, SampleSuffix.CREATED, point.getCreatedTimestampMillis() / 1000.0, point, null);
         }
         return true;
+    }
+
+    @Override
+    public Object dataPoint() {
+        return points.get(next - 1);
     }
 
     /**
@@ -247,7 +254,9 @@ final class PrometheusCursor implements SampleCursor {
             SampleWriter out, SampleSuffix suffix, double value, DataPointSnapshot point, @Nullable Exemplar exemplar) {
         if (exemplar == null && !point.hasScrapeTimestamp()) {
             // A histogram that is written line by line is also checked line by line.
-            if (out instanceof SeriesWriter writer && names.extra == null && type != MetricType.HISTOGRAM) {
+            if (out instanceof SeriesWriter writer
+                    && names.extra == null
+                    && !(point instanceof HistogramDataPointSnapshot)) {
                 writer.sample(suffix, labels, value);
             } else {
                 out.sample(suffix, names, values, value);

@@ -1,5 +1,6 @@
 package dev.outrigger.metrics;
 
+import java.util.Set;
 import dev.outrigger.metrics.internal.EncodedLabels;
 import dev.outrigger.metrics.internal.HostCall;
 import dev.outrigger.metrics.internal.RegistryCalls;
@@ -22,6 +23,7 @@ final class PrometheusFamilies implements RegistryCalls.Registry {
     private final PrometheusRegistry registry;
     private final boolean created;
     private final Map<String, EncodedLabels> encodedLabels = new ConcurrentHashMap<>(); // by family
+    private final Set<String> nativeOnly = ConcurrentHashMap.newKeySet();
 
     PrometheusFamilies(PrometheusRegistry registry, boolean created) {
         this.registry = registry;
@@ -53,34 +55,8 @@ final class PrometheusFamilies implements RegistryCalls.Registry {
     }
 
     private List<MetricFamily> families(MetricSnapshots snapshots) {
-        List<MetricFamily> families = new ArrayList<>(snapshots.size());
-        int end;
-        for (int start = 0; start < snapshots.size(); start = end) {
-            end = start + 1;
-            while (end < snapshots.size() && isSameFamily(snapshots.get(start), snapshots.get(end))) {
-                end++;
-            }
-            families.add(new PrometheusFamily(
-                    snapshots.get(start), dataPoints(snapshots, start, end), created, encodedLabels));
-        }
-        return families;
-    }
-
-    /** Since client_java 1.5, several collectors can have the same name, if their labels differ. Snapshots are sorted by name. */
-    private static boolean isSameFamily(MetricSnapshot one, MetricSnapshot other) {
-        return one.getClass() == other.getClass()
-                && one.getMetadata()
-                        .getPrometheusName()
-                        .equals(other.getMetadata().getPrometheusName());
-    }
-
-    private static List<? extends DataPointSnapshot> dataPoints(MetricSnapshots snapshots, int start, int end) {
-        if (end == start + 1) {
-            return snapshots.get(start).getDataPoints();
-        }
-        return IntStream.range(start, end)
-                .mapToObj(snapshots::get)
-                .flatMap(snapshot -> snapshot.getDataPoints().stream())
+        return snapshots.stream()
+                .<MetricFamily>map(snapshot -> new PrometheusFamily(snapshot, created, encodedLabels, nativeOnly))
                 .toList();
     }
 }

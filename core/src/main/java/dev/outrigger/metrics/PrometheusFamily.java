@@ -1,36 +1,96 @@
 package dev.outrigger.metrics;
 
+import dev.outrigger.log.Log;
 import dev.outrigger.metrics.internal.EncodedLabels;
-import dev.outrigger.metrics.internal.StoredFamily;
+import dev.outrigger.metrics.internal.ExpositionFormat;
+import dev.outrigger.metrics.internal.FamilyName;
+import dev.outrigger.metrics.internal.LabelName;
+import dev.outrigger.metrics.internal.LibraryFamily;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import io.prometheus.metrics.model.snapshots.StateSetSnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A family as client_java 1.x collected it.
  *
- * @param snapshot the metadata
- * @param points those of all collectors with this name
  * @param created whether the time at which each series began is written
  * @param encodedLabels the labels of the last scrape by family
+ * @param nativeOnly the histograms without classic buckets that need no warning any more
  */
 record PrometheusFamily(
-        MetricSnapshot snapshot,
-        List<? extends DataPointSnapshot> points,
-        boolean created,
-        Map<String, EncodedLabels> encodedLabels)
-        implements StoredFamily {
+        MetricSnapshot snapshot, boolean created, Map<String, EncodedLabels> encodedLabels, Set<String> nativeOnly)
+        implements LibraryFamily {
+
+    private static final Log LOG = Log.of("outrigger.metrics");
+    private static final int MAX_WARNINGS = 1_000;
 
     @Override
     public String name() {
-        return snapshot.getMetadata().getPrometheusName();
+        String name = snapshot.getMetadata().getPrometheusName();
+        if (!name.endsWith("_total") && !name.endsWith("_info")) {
+            return name;
+        }
+        try {
+            // Of the counter x_total_total, client_java has removed one suffix already. The other belongs to the name.
+            String whole = snapshot.getMetadata().getExpositionBasePrometheusName();
+            return FamilyName.of(whole, type()).base().equals(name) ? whole : name;
+        } catch (NoSuchMethodError e) {
+            return name; // A version that knows one name only.
+        }
+    }
+
+    @Override
+    public String originalName() {
+        return snapshot.getMetadata().getName();
+    }
+
+    @Override
+    public void addOriginalLabelNames(Map<String, String> names) {
+        if (snapshot instanceof StateSetSnapshot) {
+            addIfOther(names, name(), originalName());
+        }
+        Labels before = Labels.EMPTY;
+        for (DataPointSnapshot point : snapshot.getDataPoints()) {
+            Labels labels = point.getLabels();
+            for (int i = labels.hasSameNames(before) ? labels.size() : 0; i < labels.size(); i++) {
+                addIfOther(names, labels.getPrometheusName(i), labels.getName(i));
+            }
+            before = labels;
+        }
+    }
+
+    private static void addIfOther(Map<String, String> names, String escaped, String original) {
+        if (!LabelName.isValid(original) && PrometheusNaming.isValidLabelName(original)) {
+            names.putIfAbsent(LabelName.repair(escaped), original);
+        }
+    }
+
+    /** Does not warn after a scraper has got the buckets, since text is then for people with {@code curl}. */
+    @Override
+    public void writtenAs(ExpositionFormat format) {
+        if (hasOnlyNativeBuckets()
+                && nativeOnly.size() < MAX_WARNINGS
+                && nativeOnly.add(name())
+                && !format.isProtobuf()) {
+            LOG.warn("The histogram " + name()
+                    + " has only native buckets, which a scrape as text loses, so it has no quantiles."
+                    + " Enable MetricsFeature.PROTOBUF (the setting metrics-features=protobuf) and native histograms in Prometheus,"
+                    + " or give the histogram classic buckets");
+        }
+    }
+
+    private boolean hasOnlyNativeBuckets() {
+        return snapshot instanceof HistogramSnapshot histogram
+                && histogram.getDataPoints().stream().anyMatch(point -> !point.hasClassicHistogramData());
     }
 
     @Override
@@ -66,6 +126,6 @@ record PrometheusFamily(
 
     @Override
     public SampleCursor samples() {
-        return new PrometheusCursor(points, type(), name(), created, encodedLabels);
+        return new PrometheusCursor(snapshot.getDataPoints(), type(), name(), created, encodedLabels);
     }
 }

@@ -16,8 +16,8 @@ import java.util.List;
  * .metrics(PrometheusSource.of(meterRegistry.getPrometheusRegistry())) // Micrometer
  * }</pre>
  *
- * <p>Needs {@code io.prometheus:prometheus-metrics-model}, which a host with such a registry has. The text formats know no native
- * histograms: one that has no classic buckets is written with its count, its sum and the bucket {@code +Inf}. Lines with the suffix
+ * <p>Needs {@code io.prometheus:prometheus-metrics-model}, which a host with such a registry has. Native histograms need {@link
+ * MetricsFeature#PROTOBUF}: as text, one without classic buckets has only its count, its sum and the bucket {@code +Inf}, and a warning says so. Lines with the suffix
  * {@code _created} are written where client_java's own setting {@code io.prometheus.exporter.include_created_timestamps} asks for them.
  *
  * <p>Keeps the text of the labels between scrapes: about 60 bytes for each series. A large scrape takes about a third less time with it.

@@ -60,7 +60,7 @@ public interface SampleWriter {
     /**
      * Writes one line, for adapters of other metrics libraries. The lines of a series follow each other. If OpenMetrics does not allow what
      * is written, such as a negative counter or a histogram without the bucket {@code +Inf}, each name of a sample is a family of type unknown
-     * there.
+     * there. In the name of a label, a colon is served as an underscore, and a name that starts with two underscores gets the prefix {@code key}.
      *
      * @param suffix the suffix of the sample's name
      * @throws IllegalArgumentException if the type of the family does not have the suffix, or the labels are invalid

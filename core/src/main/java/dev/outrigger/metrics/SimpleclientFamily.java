@@ -1,18 +1,19 @@
 package dev.outrigger.metrics;
 
 import dev.outrigger.metrics.internal.FamilyName;
+import dev.outrigger.metrics.internal.LibraryFamily;
 import dev.outrigger.metrics.internal.PartedCursor;
-import dev.outrigger.metrics.internal.StoredFamily;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A family as simpleclient collected it. */
-record SimpleclientFamily(MetricFamilySamples collected) implements StoredFamily {
+record SimpleclientFamily(MetricFamilySamples collected) implements LibraryFamily {
 
     @Override
     public String name() {
@@ -26,7 +27,7 @@ record SimpleclientFamily(MetricFamilySamples collected) implements StoredFamily
 
     @Override
     public String help() {
-        return collected.help;
+        return Objects.requireNonNullElse(collected.help, "");
     }
 
     @Override
@@ -50,6 +51,7 @@ record SimpleclientFamily(MetricFamilySamples collected) implements StoredFamily
         private final List<String> sampleNames;
         private final List<Sample> samples;
         private final List<Sample> created = new ArrayList<>();
+        private final int size;
         private int next;
         private int prefetched;
 
@@ -62,11 +64,12 @@ record SimpleclientFamily(MetricFamilySamples collected) implements StoredFamily
             this.suffixes = suffixes;
             this.sampleNames = sampleNames;
             this.samples = samples;
+            this.size = samples.size();
         }
 
         @Override
         public boolean writeNext(SampleWriter out) {
-            if (next >= samples.size()) {
+            if (next >= size) {
                 return false;
             }
             if (next >= prefetched) {
@@ -87,7 +90,8 @@ record SimpleclientFamily(MetricFamilySamples collected) implements StoredFamily
          * faster.
          */
         private void prefetch() {
-            int end = Math.min(next + PREFETCH_SAMPLES, samples.size());
+            int end = Math.min(next + PREFETCH_SAMPLES, size);
+            prefetched = end; // First, so that the cursor goes on after a null.
             int characters = 0;
             for (int i = next; i < end; i++) {
                 List<String> values = samples.get(i).labelValues;
@@ -96,7 +100,6 @@ record SimpleclientFamily(MetricFamilySamples collected) implements StoredFamily
                 }
             }
             prefetchedCharacters = characters;
-            prefetched = end;
         }
 
         private void write(Sample sample, SampleWriter out) {

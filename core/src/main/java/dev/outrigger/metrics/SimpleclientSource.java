@@ -2,18 +2,13 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.FailedFamily;
 import dev.outrigger.metrics.internal.RegistryCalls;
 import io.prometheus.client.Collector.MetricFamilySamples;
-import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import io.prometheus.client.CollectorRegistry;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Enumeration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -74,39 +69,6 @@ public final class SimpleclientSource implements MetricsSource {
     private static List<MetricFamily> families(Enumeration<MetricFamilySamples> collected) {
         List<MetricFamilySamples> sorted = Collections.list(collected);
         sorted.sort(BY_NAME_AND_TYPE);
-        List<MetricFamily> families = new ArrayList<>(sorted.size());
-        int end;
-        for (int start = 0; start < sorted.size(); start = end) {
-            end = start + 1;
-            while (end < sorted.size() && BY_NAME_AND_TYPE.compare(sorted.get(start), sorted.get(end)) == 0) {
-                end++;
-            }
-            if (end == start + 1) {
-                families.add(new SimpleclientFamily(sorted.get(start)));
-            } else {
-                addJoined(sorted.subList(start, end), families);
-            }
-        }
-        return families;
-    }
-
-    /** Adds the series of several collectors as one family. If two have the same series, the first is served, and an error counted. */
-    private static void addJoined(List<MetricFamilySamples> collected, List<MetricFamily> families) {
-        Map<List<?>, Sample> series = new LinkedHashMap<>();
-        boolean repeated = false;
-        for (MetricFamilySamples each : collected) {
-            for (Sample sample : each.samples) {
-                List<?> key = List.of(sample.name, sample.labelNames, sample.labelValues);
-                repeated |= series.putIfAbsent(key, sample) != null;
-            }
-        }
-        MetricFamilySamples first = collected.get(0);
-        families.add(new SimpleclientFamily(
-                new MetricFamilySamples(first.name, first.unit, first.type, first.help, List.copyOf(series.values()))));
-        if (repeated) {
-            families.add(new FailedFamily(
-                    first.name,
-                    new IllegalArgumentException("several collectors have the same series: the first is served")));
-        }
+        return sorted.stream().<MetricFamily>map(SimpleclientFamily::new).toList();
     }
 }

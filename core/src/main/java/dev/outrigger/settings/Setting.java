@@ -26,7 +26,9 @@ public enum Setting {
     /** The names under which browsers may call routes that write. */
     HOST_NAMES("names without a port, separated by commas"),
     /** The locations that backups are allowed at. */
-    BACKUP_ROOTS("file:///directory or s3://bucket/prefix, separated by commas");
+    BACKUP_ROOTS("file:///directory or s3://bucket/prefix, separated by commas"),
+    /** What {@code /metrics} offers beyond its default formats and names. */
+    METRICS_FEATURES("protobuf and utf8-names, separated by commas, or none");
 
     private final String expected;
 

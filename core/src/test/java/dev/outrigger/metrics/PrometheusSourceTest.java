@@ -115,6 +115,77 @@ class PrometheusSourceTest {
     }
 
     @Test
+    @Tag("newest")
+    void aSeriesOfTwoCollectorsIsServedOnceAndCounted() {
+        for (int value = 1; value <= 2; value++) {
+            GaugeDataPointSnapshot point =
+                    GaugeDataPointSnapshot.builder().value(value).build();
+            registry.register(
+                    () -> GaugeSnapshot.builder().name("slots").dataPoint(point).build());
+        }
+        assertThat(text(PrometheusSource.of(registry)))
+                .containsOnlyOnce("\nslots ")
+                .contains("x_scrape_errors_total{source=\"prometheus\"} 1\n");
+    }
+
+    @Test
+    @Tag("newest")
+    void aLabelNameThatClientJavaEscapesToAnInvalidOneIsServed() {
+        Gauge.builder()
+                .name("heat")
+                .labelNames("温度", "a:b")
+                .register(registry)
+                .labelValues("1", "2")
+                .set(3);
+        assertThat(text(PrometheusSource.of(registry))).contains("\nheat{key__=\"1\",a_b=\"2\"} 3\n");
+    }
+
+    /** client_java removes the suffix in the text format, and keeps it in OpenMetrics. */
+    @Test
+    @Tag("newest")
+    void aGaugeThatEndsLikeACounterHasOneNameInAllFormats() {
+        Gauge.builder().name("memory.total").register(registry).set(1);
+        PrometheusSource source = PrometheusSource.of(registry);
+        assertThat(text(source)).contains("\nmemory_total 1\n");
+        assertThat(render(ExpositionFormat.OPENMETRICS_1_0_0, source)).contains("\nmemory_total 1\n");
+        assertThat(render(ExpositionFormat.PROTOBUF, source)).contains("memory_total");
+    }
+
+    @Test
+    void utf8NamesAreQuoted() {
+        Counter.builder()
+                .name("http.server.requests")
+                .help("R.")
+                .labelNames("http.method", "zone")
+                .register(registry)
+                .labelValues("GET", "a")
+                .inc();
+        Gauge.builder().name("up.seconds").unit(Unit.SECONDS).help("U.").register(registry);
+        Gauge.builder()
+                .name("used")
+                .unit(Unit.BYTES)
+                .help("U.")
+                .labelNames("a.b")
+                .register(registry)
+                .labelValues("c");
+        PrometheusSource source = PrometheusSource.of(registry, false);
+        assertThat(render(ExpositionFormat.OPENMETRICS_UTF8, source)).endsWith("""
+                # TYPE "http.server.requests" counter
+                # HELP "http.server.requests" R.
+                {"http.server.requests_total","http.method"="GET",zone="a"} 1
+                # TYPE "up.seconds" gauge
+                # HELP "up.seconds" U.
+                {"up.seconds"} 0
+                # TYPE used_bytes gauge
+                # UNIT used_bytes bytes
+                # HELP used_bytes U.
+                used_bytes{"a.b"="c"} 0
+                # EOF
+                """);
+        assertThat(text(source)).contains("\nhttp_server_requests_total{http_method=\"GET\",zone=\"a\"} 1\n");
+    }
+
+    @Test
     void strictReadersTakeEveryType() throws Exception {
         registerEveryType();
         PrometheusSource source = PrometheusSource.of(registry, true);

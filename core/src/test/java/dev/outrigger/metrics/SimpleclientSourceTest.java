@@ -40,7 +40,7 @@ class SimpleclientSourceTest {
     private final MetricsCollector collector = MetricsCollector.of("x", List.of(SimpleclientSource.of(registry)));
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"TEXT_0_0_4", "OPENMETRICS_1_0_0"})
     void everyTypeIsWrittenAsSimpleclientWritesIt(ExpositionFormat format) throws IOException {
         registerEveryType();
         StringWriter expected = new StringWriter();
@@ -242,6 +242,43 @@ class SimpleclientSourceTest {
                 # TYPE fine gauge
                 fine 0
                 """);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TEXT_0_0_4", "OPENMETRICS_1_0_0", "PROTOBUF"})
+    void aNullAsLabelValueCostsOnlyItsSeries(ExpositionFormat format) {
+        Sample bad = new Sample("rows", List.of("table"), Arrays.asList((String) null), 2);
+        family("rows", Collector.Type.GAUGE, sample("rows", "table", "a", 1), bad, sample("rows", "table", "c", 3))
+                .register(registry);
+        byte[] served = MetricsRenderer.bytes(collector.collect(), format);
+        assertThat(format.isProtobuf() ? ScrapedSeries.ofProtobuf(served) : ScrapedSeries.ofText(served))
+                .containsExactly("rows{table=a} 1.0", "rows{table=c} 3.0");
+        assertThat(whole(ExpositionFormat.TEXT_0_0_4)).contains("source=\"simpleclient\"} 1\n");
+    }
+
+    @Test
+    void aFamilyWithoutHelpIsServed() {
+        new Undescribed(() ->
+                        new Collector.MetricFamilySamples("rows", Collector.Type.GAUGE, null, List.of(sample("rows"))))
+                .register(registry);
+        assertThat(whole(ExpositionFormat.TEXT_0_0_4)).contains("\nrows 1\n");
+    }
+
+    /** Micrometer adds one, for which Prometheus before 2.43 rejects the scrape. */
+    @Test
+    void anExemplarOfACountIsLeftOut() throws Exception {
+        io.prometheus.client.exemplars.Exemplar exemplar =
+                new io.prometheus.client.exemplars.Exemplar(1, "trace_id", "abc");
+        Sample count = new Sample("t_count", List.of(), List.of(), 1, exemplar, null);
+        family("t", Collector.Type.SUMMARY, count, sample("t_sum")).register(registry);
+        assertThat(strictlyParsed()).contains("t_count", "t_sum");
+    }
+
+    @Test
+    void familiesOfDifferentTypesThatNeedOneNameAreServed() throws Exception {
+        family("jobs", Collector.Type.COUNTER, sample("jobs_total")).register(registry);
+        family("jobs_created", Collector.Type.GAUGE, sample("jobs_created")).register(registry);
+        assertThat(strictlyParsed()).contains("jobs_total", "jobs_created");
     }
 
     private void registerEveryType() {

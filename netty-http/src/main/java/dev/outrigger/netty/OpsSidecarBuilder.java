@@ -12,6 +12,7 @@ import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Route;
+import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.StorageUsage;
 import dev.outrigger.ops.Extension;
@@ -170,10 +171,7 @@ public final class OpsSidecarBuilder implements Registrar {
         return this;
     }
 
-    /**
-     * Sets the widest scope of critical checks whose failure makes {@code /health/quick} answer 503. Default: {@link CheckScope#LOCAL},
-     * since a check of a wider scope can fail on all nodes at once, and a load balancer would then have no node left.
-     */
+    /** Sets the widest scope of critical checks that fail {@code /health/quick}. Default: {@link CheckScope#LOCAL}, since a wider one can fail on all nodes at once. */
     public OpsSidecarBuilder quickScope(CheckScope widest) {
         config.health.quickScope(widest);
         return this;
@@ -212,11 +210,7 @@ public final class OpsSidecarBuilder implements Registrar {
         return this;
     }
 
-    /**
-     * Enables a route that is off by default.
-     *
-     * @throws IllegalArgumentException at {@link #start()}, if the route needs a cluster and there is none
-     */
+    /** Enables a route that is off by default. {@link #start()} throws {@code IllegalArgumentException} if it needs a cluster and there is none. */
     public OpsSidecarBuilder enable(OptionalRoute route) {
         config.enabledRoutes.add(requireNonNull(route, "route"));
         return this;
@@ -258,6 +252,12 @@ public final class OpsSidecarBuilder implements Registrar {
     @Override
     public OpsSidecarBuilder metrics(MetricsSource source) {
         config.metrics.add(requireNonNull(source, "source"));
+        return this;
+    }
+
+    /** Enables a format or a kind of names of {@code /metrics} for the scrapers that ask for it. Default: none. */
+    public OpsSidecarBuilder metricsFeature(MetricsFeature feature) {
+        config.metricsFeatures.add(requireNonNull(feature, "feature"));
         return this;
     }
 

@@ -13,6 +13,7 @@ import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
 import dev.outrigger.http.PathTemplate;
 import dev.outrigger.http.Route;
+import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.StorageUsage;
 import dev.outrigger.netty.internal.server.BindAddress;
@@ -64,6 +65,7 @@ final class SidecarConfig {
     final List<ShutdownHook> shutdownHooks = new ArrayList<>();
     final List<ConnectivityProbe> probes = new ArrayList<>();
     final Set<OptionalRoute> enabledRoutes = EnumSet.noneOf(OptionalRoute.class);
+    final Set<MetricsFeature> metricsFeatures = EnumSet.noneOf(MetricsFeature.class);
     final List<Listener> listeners = new ArrayList<>();
     final CertificateCheck certificateCheck = new CertificateCheck();
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080);

@@ -1,10 +1,13 @@
 package dev.outrigger.netty;
 
 import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Applies settings from outside the code to a sidecar. Each replaces the value that the code has set. */
@@ -35,6 +38,13 @@ final class SidecarSettings {
         settings.ifListed(Setting.HOST_NAMES, names -> {
             config.access.hostNames.clear();
             config.access.addHostNames(names);
+        });
+        settings.ifListed(Setting.METRICS_FEATURES, names -> {
+            config.metricsFeatures.clear();
+            if (!names.equals(List.of("none"))) {
+                names.forEach(name -> config.metricsFeatures.add(
+                        MetricsFeature.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'))));
+            }
         });
     }
 

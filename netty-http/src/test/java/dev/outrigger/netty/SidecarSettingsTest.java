@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.http.internal.IpRange;
+import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.settings.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +40,15 @@ final class SidecarSettingsTest {
     }
 
     @Test
+    void metricsFeaturesAreSwitchedOnAndOff() {
+        apply(Map.of("metrics-features", "protobuf, utf8-names"));
+        assertThat(config.metricsFeatures).containsExactly(MetricsFeature.values());
+
+        apply(Map.of("metrics-features", "none"));
+        assertThat(config.metricsFeatures).isEmpty();
+    }
+
+    @Test
     void whatIsNotSetStays() {
         config.access.allow(List.of("10.0.0.0/8"));
 
@@ -60,6 +70,7 @@ final class SidecarSettingsTest {
                 "certificate-file | a | certificate-file: 'a' (expected: a file, and key-file too)",
                 "key-file | a | key-file: 'a' (expected: a file, and certificate-file too)",
                 "trusted-proxies | proxy | trusted-proxies: 'proxy' (expected: addresses or ranges such as 10.0.0.0/8, separated by commas)",
+                "metrics-features | json | metrics-features: 'json' (expected: protobuf and utf8-names, separated by commas, or none)",
                 "host-names | a:80 | host-names: 'a:80' (expected: names without a port, separated by commas)"
             })
     void aBadValueIsRejectedWithWhatIsExpected(String name, String value, String message) {

@@ -5,8 +5,10 @@ import dev.outrigger.metrics.SampleCursor;
 import dev.outrigger.metrics.SampleSuffix;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +16,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response to one scrape, written in chunks. A slow client needs memory for one chunk only, whatever the number of series.
+ * The response to one scrape, written in chunks. A slow client needs memory for one chunk only, whatever the number of series. In the
+ * protobuf format, a chunk ends with a whole family.
  *
  * <p>For one thread at a time. If the cursor of a family throws, the family ends after its last complete sample and the error is counted;
- * if it throws at the first sample, the family is left out. The output is a valid exposition in both cases.
+ * if it throws at the first sample, the family is left out. A {@link LibraryFamily} loses only that sample. The output is a
+ * valid exposition in all cases.
  */
 public final class Exposition {
 
@@ -28,6 +32,8 @@ public final class Exposition {
 
     private final Utf8Buffer out = new Utf8Buffer(BUFFER_BYTES);
     private final int chunkBytes;
+    private final ExpositionFormat format;
+    private final Utf8Names utf8Names = new Utf8Names();
     private final ExpositionWriter writer;
     private final NameFilter filter;
     private final ScrapeErrors errors;
@@ -38,6 +44,9 @@ public final class Exposition {
 
     /** The names of samples that are not names of their type, with the family. */
     private final Map<String, CollectedFamily> otherNames = new HashMap<>();
+
+    /** The names of counters and infos in OpenMetrics, which no sample has. */
+    private final Set<String> bareNames = new HashSet<>();
 
     private @Nullable FamilyRendering current;
     private boolean ended;
@@ -50,6 +59,7 @@ public final class Exposition {
             ScrapeErrors errors,
             int chunkBytes) {
         this.chunkBytes = chunkBytes;
+        this.format = format;
         this.filter = filter;
         this.names = names;
         this.errors = errors;
@@ -69,7 +79,10 @@ public final class Exposition {
         while ((out.size() < chunkBytes || writer.series().isOpen()) && !ended) {
             step();
         }
-        return out.size() == 0 ? Optional.empty() : Optional.of(out.view());
+        if (out.size() == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(format.isProtobuf() ? out.view() : utf8Names.rewrite(out));
     }
 
     /** Returns whether the last chunk was returned. */
@@ -97,10 +110,52 @@ public final class Exposition {
     private void begin(CollectedFamily next) {
         // The samples of a separate family are selected already.
         int wanted = next.family() instanceof SampleFamily ? SuffixSet.of(next.type()) : filter.suffixesOf(next);
-        if (wanted != 0 && writer.isStrict() && sharesName(next)) {
+        if (wanted == 0) {
+            return;
+        }
+        if (next.family() instanceof LibraryFamily library) {
+            library.writtenAs(format);
+        }
+        if (format.hasUtf8Names()) {
+            utf8Names.add(next, !sharesName(next));
+        }
+        if (format.isProtobuf()) {
+            writeProtobuf(next, wanted);
+        } else if (writer.isStrict() && sharesName(next)) {
             separate(next, wanted);
-        } else if (wanted != 0) {
+        } else {
+            if (writer.isStrict() && FamilyName.suffixOf(next.type()) != SampleSuffix.NONE) {
+                bareNames.add(next.name().base());
+            }
             current = new FamilyRendering(next, wanted);
+        }
+    }
+
+    private void writeProtobuf(CollectedFamily family, int wanted) {
+        List<Throwable> failures = new ArrayList<>();
+        List<Line> lines = Line.allOf(family, failures::add);
+        lines.removeIf(line -> {
+            SampleSuffix suffix = line.suffix();
+            return suffix == null ? !filter.selects(family, line.name()) : (wanted & SuffixSet.of(suffix)) == 0;
+        });
+        int size = out.size();
+        try {
+            new ProtobufFamily(family, utf8Names, format.hasUtf8Names()).write(lines, out);
+        } catch (Throwable e) { // A library of the host: even an Error must only affect this family.
+            out.truncate(size);
+            failures.add(e);
+        }
+        record(family, failures.isEmpty() ? null : failures.get(0));
+    }
+
+    /** Records how the writing of a family has ended. */
+    private void record(CollectedFamily family, @Nullable Throwable error) {
+        ScrapeErrors.Failure failure = new ScrapeErrors.Failure(
+                ScrapeErrors.Stage.RENDER, family.source(), family.name().base());
+        if (error == null) {
+            errors.recordSuccess(failure);
+        } else {
+            errors.recordFailure(failure, error);
         }
     }
 
@@ -108,14 +163,19 @@ public final class Exposition {
     private boolean sharesName(CollectedFamily family) {
         String base = family.name().base();
         return switch (family.type()) {
-            case COUNTER -> names.contains(base);
-            case INFO -> names.contains(base) || names.contains(base + SampleSuffix.TOTAL.text());
+            case COUNTER -> isUsed(base);
+            case INFO -> isUsed(base) || names.contains(base + SampleSuffix.TOTAL.text());
             case UNKNOWN, GAUGE, STATE_SET, HISTOGRAM, GAUGE_HISTOGRAM, SUMMARY -> false;
         };
     }
 
+    private boolean isUsed(String name) {
+        return names.contains(name) || otherNames.containsKey(name);
+    }
+
     /** Continues with one family for each name of a sample, since the format does not allow the family as it is. */
     private void separate(CollectedFamily family, int wanted) {
+        bareNames.remove(family.name().base());
         for (SampleSuffix suffix : family.type().suffixes()) {
             if ((wanted & SuffixSet.of(suffix)) != 0) {
                 addSeparate(family, family.name().withSuffix(suffix));
@@ -134,7 +194,7 @@ public final class Exposition {
         }
         CollectedFamily known = otherNames.putIfAbsent(name, family);
         boolean own = name.equals(family.name().base()) && FamilyName.suffixOf(family.type()) == SampleSuffix.NONE;
-        if (known == null && (own || !names.contains(name))) {
+        if (known == null && (own || !(names.contains(name) || bareNames.contains(name)))) {
             addSeparate(family, name);
         } else if (!family.equals(known)) {
             errors.recordFailure(
@@ -154,6 +214,9 @@ public final class Exposition {
 
         private int seenSuffixes;
         private @Nullable SampleCursor cursor;
+
+        /** The error of the last sample that was left out. */
+        private @Nullable Throwable error;
 
         FamilyRendering(CollectedFamily collected, int wanted) {
             this.collected = collected;
@@ -194,7 +257,11 @@ public final class Exposition {
                 // The host's code: even an Error, such as a missing class, must only affect this family.
                 writer.rollBack(size, hadMetadata);
                 writer.series().end();
-                errors.recordFailure(failure(), e);
+                if (cursor != null && Line.goesOn(collected, e)) {
+                    error = e;
+                    return true;
+                }
+                record(collected, e);
                 return false;
             }
         }
@@ -212,19 +279,8 @@ public final class Exposition {
                 return true;
             }
             int refused = writer.takeRefused();
-            if (refused == 0) {
-                errors.recordSuccess(failure());
-            } else {
-                errors.recordFailure(failure(), new RefusedSamplesException(refused));
-            }
+            record(collected, error == null && refused > 0 ? new RefusedSamplesException(refused) : error);
             return false;
-        }
-
-        private ScrapeErrors.Failure failure() {
-            return new ScrapeErrors.Failure(
-                    ScrapeErrors.Stage.RENDER,
-                    collected.source(),
-                    collected.name().base());
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.outrigger.metrics.internal;
 
-import java.util.function.Function;
+import dev.outrigger.metrics.MetricFamily;
+import java.io.IOException;
+import java.util.List;
 
 /**
  * The formats in which Prometheus reads metrics.
@@ -9,16 +11,22 @@ import java.util.function.Function;
  */
 public enum ExpositionFormat {
     /** The text format 0.0.4, which all clients support. */
-    TEXT_0_0_4("text/plain; version=0.0.4; charset=utf-8", TextWriter::new),
+    TEXT_0_0_4("text/plain; version=0.0.4; charset=utf-8"),
     /** OpenMetrics 1.0.0, which also has units and exemplars. */
-    OPENMETRICS_1_0_0("application/openmetrics-text; version=1.0.0; charset=utf-8", OpenMetricsWriter::new);
+    OPENMETRICS_1_0_0("application/openmetrics-text; version=1.0.0; charset=utf-8"),
+    /** Protocol Buffers, which also have native histograms. */
+    PROTOBUF("application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited"),
+    /** The text format with any character in names. */
+    TEXT_UTF8("text/plain; version=1.0.0; charset=utf-8; escaping=allow-utf-8"),
+    /** OpenMetrics with any character in names. */
+    OPENMETRICS_UTF8(OPENMETRICS_1_0_0.contentType + "; escaping=allow-utf-8"),
+    /** Protocol Buffers with any character in names. */
+    PROTOBUF_UTF8(PROTOBUF.contentType + "; escaping=allow-utf-8");
 
     private final String contentType;
-    private final Function<Utf8Buffer, ExpositionWriter> writer;
 
-    ExpositionFormat(String contentType, Function<Utf8Buffer, ExpositionWriter> writer) {
+    ExpositionFormat(String contentType) {
         this.contentType = contentType;
-        this.writer = writer;
     }
 
     /** Returns the value of the header {@code Content-Type}. */
@@ -26,7 +34,29 @@ public enum ExpositionFormat {
         return contentType;
     }
 
+    /** Returns whether this is one of the two binary formats. */
+    public boolean isProtobuf() {
+        return this == PROTOBUF || this == PROTOBUF_UTF8;
+    }
+
+    /**
+     * Writes a sample in the protobuf format, to find out whether the class path has the writer for it.
+     *
+     * @throws LinkageError if a class or method is missing
+     * @throws UnsupportedOperationException if client_java does not find its implementation
+     */
+    public static void tryProtobuf(boolean utf8Names) throws IOException {
+        CollectedFamily family = CollectedFamily.of("", MetricFamily.gauge("up", "", () -> 1));
+        List<Line> lines = Line.allOf(family, error -> {});
+        new ProtobufFamily(family, new Utf8Names(), utf8Names).write(lines, new Utf8Buffer(0));
+    }
+
+    boolean hasUtf8Names() {
+        return this == TEXT_UTF8 || this == OPENMETRICS_UTF8 || this == PROTOBUF_UTF8;
+    }
+
+    /** Returns the writer for text. The protobuf formats write nothing with it. */
     ExpositionWriter writer(Utf8Buffer out) {
-        return writer.apply(out);
+        return this == OPENMETRICS_1_0_0 || this == OPENMETRICS_UTF8 ? new OpenMetricsWriter(out) : new TextWriter(out);
     }
 }

@@ -9,7 +9,6 @@ import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleExtras;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.SampleWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -28,6 +27,7 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
     private final LabelPrefixes labelPrefixes = new LabelPrefixes();
     private final BucketLines bucketLines = new BucketLines();
     private final byte[][] sampleNames = new byte[SampleSuffix.values().length][];
+    private final Utf8Buffer name = new Utf8Buffer(64);
     private CollectedFamily family = NO_FAMILY;
     private int allowed;
     private int wanted;
@@ -52,7 +52,10 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
     /** Writes the metadata of the part that contains samples with this suffix. */
     abstract void writeMetadata(Utf8Buffer out, CollectedFamily family, SampleSuffix suffix);
 
-    abstract void writeExtras(Utf8Buffer out, SampleExtras extras);
+    abstract void writeExtras(Utf8Buffer out, SampleSuffix suffix, SampleExtras extras);
+
+    /** Returns whether a strict parser of this format misses the label of the quantile or the state in a line without a suffix. */
+    abstract boolean lacksLabel(CollectedFamily family, List<String> names, List<String> values);
 
     /** Returns whether a strict parser of this format rejects the whole scrape because of this sample. */
     abstract boolean isRefused(CollectedFamily family, SampleSuffix suffix, double value);
@@ -73,7 +76,10 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
         misfit = false;
         series.begin();
         for (SampleSuffix suffix : next.type().suffixes()) {
-            sampleNames[suffix.ordinal()] = next.name().withSuffix(suffix).getBytes(StandardCharsets.US_ASCII);
+            name.truncate(0);
+            name.ascii(next.name().base());
+            name.ascii(suffix.text());
+            sampleNames[suffix.ordinal()] = name.toByteArray();
         }
     }
 
@@ -118,13 +124,14 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
 
     /** Removes the output of a failed sample, and the metadata if it was written with that sample. */
     void rollBack(int size, boolean hadMetadata) {
-        out.truncate(size);
+        // A histogram may have removed earlier lines too, and written this one in their place.
+        out.truncateToLine(size);
         metadataWritten = hadMetadata;
     }
 
     @Override
     public void value(Labels labels, double value) {
-        SampleSuffix suffix = singleValue();
+        SampleSuffix suffix = SampleChecks.singleValue(family);
         if (startLine(suffix, value)) {
             endLine(labels, value);
         }
@@ -132,24 +139,16 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
 
     @Override
     public void value(Labels labels, long value) {
-        SampleSuffix suffix = singleValue();
+        SampleSuffix suffix = SampleChecks.singleValue(family);
         if (startLine(suffix, (double) value)) {
             endLine(labels, value);
         }
     }
 
-    private SampleSuffix singleValue() {
-        MetricType type = family.type();
-        if (!HostFamily.isSingleValue(type)) {
-            throw new IllegalStateException("single value in " + family.name().base() + " of type " + type);
-        }
-        return FamilyName.suffixOf(type);
-    }
-
     @Override
     public void state(Labels labels, String state, boolean holds) {
-        requireType(MetricType.STATE_SET);
-        requireNoLabel(labels, family.name().base());
+        SampleChecks.requireType(family, MetricType.STATE_SET);
+        SampleChecks.requireNoLabel(labels, family.name().base());
         if (startLine(SampleSuffix.NONE, 0)) {
             out.put('{');
             writeLabelsAndComma(labels);
@@ -162,11 +161,7 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
 
     @Override
     public void histogram(Labels labels, BucketBounds bounds, long[] counts, double sum) {
-        requireType(MetricType.HISTOGRAM);
-        requireNoLabel(labels, "le");
-        if (counts.length != bounds.buckets()) {
-            throw new IllegalArgumentException("counts: " + counts.length + " (expected: " + bounds.buckets() + ")");
-        }
+        SampleChecks.requireHistogram(family, labels, bounds, counts);
         bucketLines.begin(sampleNames[SampleSuffix.BUCKET.ordinal()], labels);
         countAndSum(labels, writeBuckets(bounds, counts), sum, bounds.hasNegative());
     }
@@ -201,11 +196,7 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
 
     @Override
     public void quantile(Labels labels, double quantile, double value) {
-        requireType(MetricType.SUMMARY);
-        requireNoLabel(labels, "quantile");
-        if (!(quantile >= 0 && quantile <= 1)) {
-            throw new IllegalArgumentException("quantile: " + quantile + " (expected: 0 to 1)");
-        }
+        SampleChecks.requireQuantile(family, labels, quantile);
         if (startLine(SampleSuffix.NONE, value)) {
             out.put('{');
             writeLabelsAndComma(labels);
@@ -218,7 +209,7 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
 
     @Override
     public void summary(Labels labels, long count, double sum) {
-        requireType(MetricType.SUMMARY);
+        SampleChecks.requireType(family, MetricType.SUMMARY);
         countAndSum(labels, count, sum, false);
     }
 
@@ -251,7 +242,7 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
             SampleSuffix suffix, List<String> labelNames, List<String> labelValues, double value, SampleExtras extras) {
         requireNonNull(extras, "extras");
         if (startLine(suffix, labelNames, labelValues, value)) {
-            writeExtras(out, extras);
+            writeExtras(out, suffix, extras);
             out.put('\n');
         }
     }
@@ -265,24 +256,26 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
             out.ascii(new FamilyName(sampleName).base());
             writeLabels(names, values);
             out.number(value);
-            writeExtras(out, extras);
+            writeExtras(out, SampleSuffix.NONE, extras);
             out.put('\n');
         }
     }
 
     private boolean startLine(SampleSuffix suffix, List<String> names, List<String> values, double value) {
-        if ((allowed & SuffixSet.of(suffix)) == 0 || names.size() != values.size()) {
-            throw new IllegalArgumentException("sample of " + family.name().base() + ": suffix '" + suffix.text()
-                    + "', labels " + names.size() + " = " + values.size());
+        SampleChecks.requireSuffix(family, suffix, names, values);
+        if (suffix == SampleSuffix.NONE && isWanted(suffix) && lacksLabel(family, names, values)) {
+            refuseFamily();
+            return false;
         }
         boolean bucket = false;
         double written = value;
-        if (family.type() == MetricType.HISTOGRAM && isStrict()) {
+        if ((allowed & SuffixSet.of(SampleSuffix.BUCKET)) != 0 && isStrict()) {
             if (!series.accepts(suffix, value)) {
                 return false;
             }
             bucket = suffix == SampleSuffix.BUCKET;
-            written = bucket || suffix == SampleSuffix.COUNT ? series.count() : value;
+            boolean count = suffix == SampleSuffix.COUNT || suffix == SampleSuffix.GCOUNT;
+            written = bucket || count ? series.count() : value;
         }
         if (!isWanted(suffix) || !startSample(suffix, written)) {
             return false;
@@ -319,18 +312,6 @@ abstract sealed class ExpositionWriter implements SampleWriter, SeriesWriter per
             refused++;
         } else {
             misfit = true;
-        }
-    }
-
-    private static void requireNoLabel(Labels labels, String name) {
-        if (labels.has(name)) {
-            throw new IllegalArgumentException("labels: " + labels + " (expected: without '" + name + "')");
-        }
-    }
-
-    private void requireType(MetricType type) {
-        if (family.type() != type) {
-            throw new IllegalStateException(type + " sample in " + family.name().base() + " of type " + family.type());
         }
     }
 

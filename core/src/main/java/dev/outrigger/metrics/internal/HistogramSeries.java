@@ -21,6 +21,7 @@ final class HistogramSeries {
     private final List<String> bounds = new ArrayList<>();
 
     private boolean endsWithLastBound;
+    private boolean hasSum;
     private int buckets;
     private double count;
 
@@ -40,6 +41,7 @@ final class HistogramSeries {
         start = out.size();
         buckets = 0;
         count = 0;
+        hasSum = false;
         countLine = NONE;
     }
 
@@ -64,9 +66,10 @@ final class HistogramSeries {
     boolean accepts(SampleSuffix suffix, double value) {
         return switch (suffix) {
             case BUCKET -> acceptsBucket(value);
-            case COUNT -> acceptsCount();
-            case SUM -> acceptsSum(value);
-            case NONE, TOTAL, INFO, CREATED, GCOUNT, GSUM -> true;
+            case COUNT, GCOUNT -> acceptsCount();
+            case SUM -> acceptsSum(value >= 0 && !hasNegativeBound());
+            case GSUM -> acceptsSum(value >= 0 || (value < 0 && hasNegativeBound()));
+            case NONE, TOTAL, INFO, CREATED -> true;
         };
     }
 
@@ -77,7 +80,7 @@ final class HistogramSeries {
         if (buckets == 0 || isComplete()) {
             begin();
         }
-        if (!(value >= 0) || value != Math.rint(value)) {
+        if (!OpenMetricsWriter.isCount(value)) {
             refuse();
             return false;
         }
@@ -111,7 +114,8 @@ final class HistogramSeries {
         return true;
     }
 
-    private static double number(String bound) {
+    /** Returns the number in a label, or NaN. */
+    static double number(String bound) {
         if (bound.equals(LAST_BOUND)) {
             return Double.POSITIVE_INFINITY;
         }
@@ -124,7 +128,10 @@ final class HistogramSeries {
     }
 
     private boolean acceptsCount() {
-        if (!isComplete()) {
+        if (hasSum) {
+            begin(); // A series without buckets follows a complete one.
+        }
+        if (countLine != NONE || !isComplete()) {
             refuse();
             return false;
         }
@@ -132,12 +139,17 @@ final class HistogramSeries {
         return true;
     }
 
-    private boolean acceptsSum(double sum) {
-        if (countLine == NONE || bounds.get(0).startsWith("-") || !(sum >= 0)) {
+    private boolean hasNegativeBound() {
+        return !bounds.isEmpty() && bounds.get(0).startsWith("-");
+    }
+
+    private boolean acceptsSum(boolean allowed) {
+        if (countLine == NONE || !allowed) {
             refuse();
             return false;
         }
         countLine = NONE;
+        hasSum = true;
         return true;
     }
 

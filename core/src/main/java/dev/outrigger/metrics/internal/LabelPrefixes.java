@@ -1,7 +1,6 @@
 package dev.outrigger.metrics.internal;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.List;
 
 /**
@@ -46,13 +45,10 @@ final class LabelPrefixes {
 
         static Encoded of(List<String> labelNames) {
             String[] names = labelNames.toArray(new String[0]);
-            if (new HashSet<>(labelNames).size() != names.length) {
-                // Prometheus rejects the whole scrape because of one such line.
-                throw new IllegalArgumentException("label names: " + labelNames + " (expected: each name once)");
-            }
+            List<String> valid = LabelName.repairAll(labelNames);
             byte[][] prefixes = new byte[names.length][];
             for (int i = 0; i < names.length; i++) {
-                String prefix = (i == 0 ? "{" : "\",") + LabelName.check(names[i]) + "=\"";
+                String prefix = (i == 0 ? "{" : "\",") + valid.get(i) + "=\"";
                 prefixes[i] = prefix.getBytes(StandardCharsets.US_ASCII);
             }
             return new Encoded(names, prefixes);

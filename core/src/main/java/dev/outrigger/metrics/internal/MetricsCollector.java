@@ -88,7 +88,7 @@ public final class MetricsCollector {
         private final Set<Failure> lost = new HashSet<>();
 
         void addAll(String source, Outcome outcome) {
-            for (MetricFamily family : outcome.families()) {
+            for (MetricFamily family : FamilyMerger.merge(outcome.families())) {
                 add(source, family);
             }
             if (!outcome.filtered()) {

@@ -4,6 +4,7 @@ import dev.outrigger.metrics.Exemplar;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleExtras;
 import dev.outrigger.metrics.SampleSuffix;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -52,19 +53,21 @@ final class OpenMetricsWriter extends ExpositionWriter {
     }
 
     @Override
-    void writeExtras(Utf8Buffer out, SampleExtras extras) {
+    void writeExtras(Utf8Buffer out, SampleSuffix suffix, SampleExtras extras) {
         if (extras.timestampMillis().isPresent()) {
             writeTime(out, extras.timestampMillis().getAsLong());
         }
-        extras.exemplar().filter(OpenMetricsWriter::isValid).ifPresent(exemplar -> writeExemplar(out, exemplar));
+        if (suffix == SampleSuffix.TOTAL || suffix == SampleSuffix.BUCKET) {
+            extras.exemplar().filter(OpenMetricsWriter::isValid).ifPresent(exemplar -> writeExemplar(out, exemplar));
+        }
     }
 
-    private static boolean isValid(Exemplar exemplar) {
+    static boolean isValid(Exemplar exemplar) {
         int characters = 0;
         for (int i = 0; i < exemplar.labelNames().size(); i++) {
             String name = exemplar.labelNames().get(i);
             String value = exemplar.labelValues().get(i);
-            if (!LabelName.isValid(name)) {
+            if (!LabelName.isValid(name) || exemplar.labelNames().indexOf(name) < i) {
                 return false;
             }
             characters += name.codePointCount(0, name.length()) + value.codePointCount(0, value.length());
@@ -102,11 +105,29 @@ final class OpenMetricsWriter extends ExpositionWriter {
                     case UNKNOWN, COUNTER, GAUGE, INFO, HISTOGRAM, GAUGE_HISTOGRAM -> false;
                 };
             case TOTAL, SUM -> !(value >= 0);
-            case BUCKET, COUNT, GCOUNT -> !(value >= 0) || value != Math.rint(value);
+            case BUCKET, COUNT, GCOUNT -> !isCount(value);
             case INFO -> value != 1;
             case GSUM -> Double.isNaN(value);
             case CREATED -> false;
         };
+    }
+
+    static boolean isCount(double value) {
+        return value >= 0 && value == Math.rint(value) && value != Double.POSITIVE_INFINITY;
+    }
+
+    @Override
+    boolean lacksLabel(CollectedFamily family, List<String> names, List<String> values) {
+        if (family.type() == MetricType.STATE_SET) {
+            return !LabelName.isValid(family.name().base())
+                    || !names.contains(family.name().base());
+        }
+        if (family.type() != MetricType.SUMMARY) {
+            return false;
+        }
+        int label = names.indexOf("quantile");
+        double quantile = label < 0 ? Double.NaN : HistogramSeries.number(values.get(label));
+        return !(quantile >= 0 && quantile <= 1);
     }
 
     @Override

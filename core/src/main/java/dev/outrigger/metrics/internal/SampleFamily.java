@@ -1,6 +1,5 @@
 package dev.outrigger.metrics.internal;
 
-import dev.outrigger.metrics.BucketBounds;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
@@ -42,7 +41,7 @@ record SampleFamily(CollectedFamily whole, String name, Consumer<String> others)
     }
 
     /** Passes on the samples with the name. */
-    private final class Selection implements SampleWriter {
+    private final class Selection extends LineWriter {
 
         private final int suffix = whole.type().suffixes().stream()
                 .filter(each -> whole.name().withSuffix(each).equals(name))
@@ -50,6 +49,10 @@ record SampleFamily(CollectedFamily whole, String name, Consumer<String> others)
                 .sum();
 
         private SampleWriter out = this;
+
+        Selection() {
+            super(whole);
+        }
 
         private boolean selects(SampleSuffix each) {
             return (suffix & SuffixSet.of(each)) != 0;
@@ -106,30 +109,6 @@ record SampleFamily(CollectedFamily whole, String name, Consumer<String> others)
                 List<String> labelNames, List<String> labelValues, double value, SampleExtras extras) {
             SampleExtras time = new SampleExtras(extras.timestampMillis(), Optional.empty());
             out.sample(SampleSuffix.NONE, labelNames, labelValues, value, time);
-        }
-
-        @Override
-        public void state(Labels labels, String state, boolean holds) {
-            throw notLineByLine();
-        }
-
-        @Override
-        public void histogram(Labels labels, BucketBounds bounds, long[] counts, double sum) {
-            throw notLineByLine();
-        }
-
-        @Override
-        public void quantile(Labels labels, double quantile, double value) {
-            throw notLineByLine();
-        }
-
-        @Override
-        public void summary(Labels labels, long count, double sum) {
-            throw notLineByLine();
-        }
-
-        private IllegalStateException notLineByLine() {
-            return new IllegalStateException("samples of " + whole.name().base() + " (expected: written line by line)");
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.outrigger.metrics.internal;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleExtras;
 import dev.outrigger.metrics.SampleSuffix;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -52,7 +53,7 @@ final class TextWriter extends ExpositionWriter {
     }
 
     @Override
-    void writeExtras(Utf8Buffer out, SampleExtras extras) {
+    void writeExtras(Utf8Buffer out, SampleSuffix suffix, SampleExtras extras) {
         OptionalLong timestamp = extras.timestampMillis();
         if (timestamp.isPresent()) {
             out.put(' ');
@@ -62,6 +63,11 @@ final class TextWriter extends ExpositionWriter {
 
     @Override
     boolean isRefused(CollectedFamily family, SampleSuffix suffix, double value) {
+        return false;
+    }
+
+    @Override
+    boolean lacksLabel(CollectedFamily family, List<String> names, List<String> values) {
         return false;
     }
 

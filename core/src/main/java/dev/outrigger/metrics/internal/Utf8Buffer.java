@@ -34,6 +34,14 @@ public final class Utf8Buffer {
         size = position;
     }
 
+    /** Removes everything after the last whole line that ends at this position or before. */
+    void truncateToLine(int position) {
+        size = Math.min(size, position);
+        while (size > 0 && bytes[size - 1] != '\n') {
+            size--;
+        }
+    }
+
     /** Returns the content without a copy, valid until the next write. */
     ByteBuffer view() {
         return ByteBuffer.wrap(bytes, 0, size).slice();

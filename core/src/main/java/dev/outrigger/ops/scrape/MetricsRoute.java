@@ -11,11 +11,13 @@ import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.log.Log;
+import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsSnapshot;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.EventLoopScheduler.Timer;
 import dev.outrigger.ops.LaneExecutor;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
@@ -43,21 +45,26 @@ public final class MetricsRoute implements Handler {
                     JsonSchema.string())
             .error(503, "The metrics could not be written in time, or there are too many scrapes.");
 
+    private static final Operation WITH_PROTOBUF = OPERATION.responses(
+            200, "All metrics, in the format that is preferred.", AcceptedFormat.PROTOBUF, JsonSchema.bytes());
+
     private static final Problem TOO_SLOW =
             Problem.busy("The metrics could not be written within the scrape's timeout", 1);
     private static final Problem LANE_FULL = Problem.busy("Too many scrapes at once", 1);
 
     private final SharedCollector collector;
     private final EventLoopScheduler timer;
+    private final Set<MetricsFeature> features;
     private final OpenExpositions openExpositions = new OpenExpositions();
     private volatile @Nullable AcceptedFormat latestFormat;
 
     /** Whether the latest scrape has timed out. */
     private volatile boolean late;
 
-    private MetricsRoute(SharedCollector collector, EventLoopScheduler timer) {
+    private MetricsRoute(SharedCollector collector, EventLoopScheduler timer, Set<MetricsFeature> features) {
         this.collector = collector;
         this.timer = timer;
+        this.features = Set.copyOf(features);
     }
 
     /**
@@ -67,19 +74,21 @@ public final class MetricsRoute implements Handler {
      *     is 503
      * @param timer watches collections, and sends the 503 to a scrape that has timed out
      * @param nanoTime the clock of the timer
+     * @throws dev.outrigger.ops.UnsupportedLibraryException if a feature needs a library that is missing
      */
     public static Route of(
-            MetricsCollector collector, LaneExecutor scrapeLane, EventLoopScheduler timer, LongSupplier nanoTime) {
+            MetricsCollector collector, LaneExecutor scrapeLane, EventLoopScheduler timer, LongSupplier nanoTime, Set<MetricsFeature> features) {
+        AcceptedFormat.requireWriters(features);
         return Route.get("/metrics")
                 .lane(Lane.SCRAPE)
                 .summary("Metrics for Prometheus, as text or OpenMetrics")
-                .describedBy(OPERATION)
-                .handledBy(new MetricsRoute(new SharedCollector(collector, scrapeLane, timer, nanoTime), timer));
+                .describedBy(features.contains(MetricsFeature.PROTOBUF) ? WITH_PROTOBUF : OPERATION)
+                .handledBy(new MetricsRoute(new SharedCollector(collector, scrapeLane, timer, nanoTime), timer, features));
     }
 
     @Override
     public Response handle(Request request) {
-        AcceptedFormat accepted = AcceptedFormat.of(request, latestFormat);
+        AcceptedFormat accepted = AcceptedFormat.of(request, latestFormat, features);
         latestFormat = accepted;
         ScrapeRequest scrape = ScrapeRequest.of(request, accepted);
         if (request.method() == Method.HEAD) {

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ExpositionTest {
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(
+            names = "PROTOBUF_UTF8",
+            mode = EnumSource.Mode.EXCLUDE) // That needs a newer client_java than the lowest.
     void chunksOfAnySizeResultInTheSameBytes(ExpositionFormat format) {
         MetricsSnapshot collected = MetricsCollector.of(
                         "x", List.of(MetricsSource.of("all", List.of(SampleMetricFamilies.ofEachType()))))

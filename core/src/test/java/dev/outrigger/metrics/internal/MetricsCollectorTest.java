@@ -11,12 +11,15 @@ import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.SampleCursor;
+import dev.outrigger.metrics.SampleSuffix;
+import dev.outrigger.metrics.SampleWriter;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -175,6 +178,20 @@ class MetricsCollectorTest {
                 .filteredOn(line -> line.startsWith("WARN noisy"))
                 .hasSize(1);
         assertThat(log.lines()).filteredOn(line -> line.startsWith("WARN late")).hasSize(1);
+    }
+
+    @Test
+    void aLineThatThrowsAfterAnIncompleteHistogramLeavesNoPartOfALine() {
+        Iterator<Consumer<SampleWriter>> lines = List.<Consumer<SampleWriter>>of(
+                        out -> out.sample(SampleSuffix.BUCKET, List.of("le"), List.of("+Inf"), 1),
+                        out -> out.sample(SampleSuffix.COUNT, List.of(), List.of(), 1),
+                        out -> out.sample(SampleSuffix.BUCKET, List.of("a-b", "le"), List.of("", "+Inf"), 1))
+                .iterator();
+        MetricFamily family = MetricFamily.of(MetricType.HISTOGRAM, "h", "H.", () -> out -> {
+            lines.next().accept(out);
+            return true;
+        });
+        assertThat(MetricsRenderer.openMetrics(family)).endsWith("\nh_bucket{le=\"+Inf\"} 1\n# EOF\n");
     }
 
     @Test

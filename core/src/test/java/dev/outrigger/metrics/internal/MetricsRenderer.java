@@ -29,7 +29,11 @@ public final class MetricsRenderer {
         return render(collected, format, NameFilter.everything());
     }
 
-    static byte[] readAll(Exposition exposition) {
+    public static byte[] bytes(MetricsSnapshot collected, ExpositionFormat format) {
+        return readAll(collected.render(format, NameFilter.everything()));
+    }
+
+    public static byte[] readAll(Exposition exposition) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (Optional<ByteBuffer> chunk = exposition.next(); chunk.isPresent(); chunk = exposition.next()) {
             byte[] bytes = new byte[chunk.get().remaining()];

@@ -5,6 +5,9 @@ import static dev.outrigger.metrics.internal.ExpositionFormat.TEXT_0_0_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.http.Request;
+import dev.outrigger.metrics.MetricsFeature;
+import dev.outrigger.metrics.internal.ExpositionFormat;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +32,7 @@ class AcceptedFormatTest {
                 "text/plain;q=0, */*;q=0.1"
             })
     void openMetricsIsSelectedIfItIsPreferred(String accept) {
-        assertThat(AcceptedFormat.format(accept)).isEqualTo(OPENMETRICS_1_0_0);
+        assertThat(AcceptedFormat.format(accept, Set.of())).isEqualTo(OPENMETRICS_1_0_0);
     }
 
     @ParameterizedTest
@@ -49,7 +52,7 @@ class AcceptedFormatTest {
                 "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited,*/*;q=0.1"
             })
     void textIsSelectedOtherwise(String accept) {
-        assertThat(AcceptedFormat.format(accept)).isEqualTo(TEXT_0_0_4);
+        assertThat(AcceptedFormat.format(accept, Set.of())).isEqualTo(TEXT_0_0_4);
     }
 
     @ParameterizedTest
@@ -77,9 +80,34 @@ class AcceptedFormatTest {
         assertThat(AcceptedFormat.acceptsGzip(acceptEncoding)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "PROTO,application/openmetrics-text;version=1.0.0;q=0.8,*/*;q=0.1 | PROTOBUF | OPENMETRICS_1_0_0 | PROTOBUF",
+                "PROTO;q=0.6,application/openmetrics-text;escaping=allow-utf-8;q=0.5 | PROTOBUF | OPENMETRICS_UTF8 | PROTOBUF_UTF8",
+                "PROTO;q=0.4,text/plain;q=0.5 | TEXT_0_0_4 | TEXT_0_0_4 | TEXT_0_0_4",
+                "PROTO;q=0 | TEXT_0_0_4 | TEXT_0_0_4 | TEXT_0_0_4",
+                "application/vnd.google.protobuf | TEXT_0_0_4 | TEXT_0_0_4 | TEXT_0_0_4",
+                "*/* | TEXT_0_0_4 | TEXT_0_0_4 | TEXT_0_0_4",
+                "text/plain;version=1.0.0;escaping=allow-utf-8,application/openmetrics-text;q=0.5 | OPENMETRICS_1_0_0 | TEXT_UTF8 | TEXT_UTF8",
+                "application/openmetrics-text;escaping=underscores | OPENMETRICS_1_0_0 | OPENMETRICS_1_0_0 | OPENMETRICS_1_0_0"
+            })
+    void aFeatureIsUsedIfItIsEnabledAndAskedFor(
+            String header, ExpositionFormat withProtobuf, ExpositionFormat withUtf8, ExpositionFormat withBoth) {
+        String accept = header.replace(
+                "PROTO", "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited");
+        assertThat(AcceptedFormat.format(accept, Set.of(MetricsFeature.PROTOBUF)))
+                .isEqualTo(withProtobuf);
+        assertThat(AcceptedFormat.format(accept, Set.of(MetricsFeature.UTF8_NAMES)))
+                .isEqualTo(withUtf8);
+        assertThat(AcceptedFormat.format(accept, Set.of(MetricsFeature.values())))
+                .isEqualTo(withBoth);
+    }
+
     @Test
     void isKeptWhileTheHeadersAreTheSame() {
-        AcceptedFormat openMetrics = AcceptedFormat.of("application/openmetrics-text", "gzip");
+        AcceptedFormat openMetrics = AcceptedFormat.of("application/openmetrics-text", "gzip", Set.of());
 
         Request same = FakeScrapeRequest.get()
                 .withHeader("Accept", "application/openmetrics-text")
@@ -87,10 +115,11 @@ class AcceptedFormatTest {
         Request text = FakeScrapeRequest.get().withHeader("Accept-Encoding", "gzip");
         Request plain = FakeScrapeRequest.get().withHeader("Accept", "application/openmetrics-text");
 
-        assertThat(AcceptedFormat.of(same, openMetrics)).isSameAs(openMetrics);
-        assertThat(AcceptedFormat.of(same, null)).isEqualTo(openMetrics);
-        assertThat(AcceptedFormat.of(text, openMetrics)).isEqualTo(new AcceptedFormat("", "gzip", TEXT_0_0_4, true));
-        assertThat(AcceptedFormat.of(plain, openMetrics))
+        assertThat(AcceptedFormat.of(same, openMetrics, Set.of())).isSameAs(openMetrics);
+        assertThat(AcceptedFormat.of(same, null, Set.of())).isEqualTo(openMetrics);
+        assertThat(AcceptedFormat.of(text, openMetrics, Set.of()))
+                .isEqualTo(new AcceptedFormat("", "gzip", TEXT_0_0_4, true));
+        assertThat(AcceptedFormat.of(plain, openMetrics, Set.of()))
                 .isEqualTo(new AcceptedFormat("application/openmetrics-text", "", OPENMETRICS_1_0_0, false));
     }
 }

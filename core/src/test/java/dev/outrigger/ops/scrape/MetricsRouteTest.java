@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -216,7 +217,7 @@ class MetricsRouteTest {
             collections.incrementAndGet();
             return List.of(families);
         });
-        return MetricsRoute.of(MetricsCollector.of("outrigger", List.of(source)), new Lane(lane), timer, clock);
+        return MetricsRoute.of(MetricsCollector.of("outrigger", List.of(source)), new Lane(lane), timer, clock, Set.of());
     }
 
     private record Lane(Executor executor) implements LaneExecutor {

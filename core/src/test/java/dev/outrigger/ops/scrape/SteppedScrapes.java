@@ -1,5 +1,6 @@
 package dev.outrigger.ops.scrape;
 
+import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.health.internal.ManualClock;
@@ -42,7 +43,7 @@ final class SteppedScrapes implements LaneExecutor {
     private record Sleeper(long until, Semaphore wake) {}
 
     void serve(MetricsSource... sources) {
-        route = MetricsRoute.of(MetricsCollector.of("x", List.of(sources)), this, timer, clock);
+        route = MetricsRoute.of(MetricsCollector.of("x", List.of(sources)), this, timer, clock, Set.of());
     }
 
     /** Called by the host's code. */

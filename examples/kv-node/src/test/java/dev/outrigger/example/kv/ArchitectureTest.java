@@ -85,9 +85,9 @@ class ArchitectureTest {
                 ops.admin ops.cluster ops.health ops.scrape schema secrets task backup.internal.task
             library: backup netty
             log: accesslog backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.restore backup.internal.transfer backup.store cluster.internal concurrent file.internal health.internal metrics.internal netty netty.internal.dispatch \
+                backup.internal.maintenance backup.internal.restore backup.internal.transfer backup.store cluster.internal concurrent file.internal health.internal metrics metrics.internal netty netty.internal.dispatch \
                 netty.internal.server ops ops.admin ops.cluster ops.health ops.scrape secrets backup.internal.task
-            metrics: backup backup.internal.jobs metrics.internal netty ops ops.admin ops.cluster ops.health
+            metrics: backup backup.internal.jobs metrics.internal netty ops ops.admin ops.cluster ops.health ops.scrape
             metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape
             netty: netty.internal.server
             netty.internal.dispatch: netty netty.internal.server
