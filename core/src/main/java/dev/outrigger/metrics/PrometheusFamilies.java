@@ -1,21 +1,17 @@
 package dev.outrigger.metrics;
 
-import java.util.Set;
 import dev.outrigger.metrics.internal.EncodedLabels;
 import dev.outrigger.metrics.internal.HostCall;
 import dev.outrigger.metrics.internal.RegistryCalls;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Collects the families of a registry of client_java 1.x. Safe for use by any thread. */
 final class PrometheusFamilies implements RegistryCalls.Registry {

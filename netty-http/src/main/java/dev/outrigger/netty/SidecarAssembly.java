@@ -248,7 +248,8 @@ final class SidecarAssembly {
         page.map(StatusPage::filesRoute).ifPresent(routes::add);
         routes.addAll(health.routes());
         MetricsCollector collector = MetricsCollector.of(config.metricsPrefix, metrics(health, extensionMetrics));
-        routes.add(MetricsRoute.of(collector, workerPools.of(Lane.SCRAPE), scheduler, System::nanoTime, config.metricsFeatures));
+        routes.add(MetricsRoute.of(
+                collector, workerPools.of(Lane.SCRAPE), scheduler, System::nanoTime, config.metricsFeatures));
         routes.addAll(cluster.routes());
         routes.addAll(diagnosticRoutes());
         routes.add(statusRoute(health, previousRun));

@@ -1,6 +1,5 @@
 package dev.outrigger.metrics.internal;
 
-import dev.outrigger.metrics.MetricFamily;
 import java.util.Map;
 
 /**

@@ -88,8 +88,10 @@ public final class MetricsCollector {
         private final Set<Failure> lost = new HashSet<>();
 
         void addAll(String source, Outcome outcome) {
-            for (MetricFamily family : FamilyMerger.merge(outcome.families())) {
-                add(source, family);
+            try {
+                FamilyMerger.merge(outcome.families()).forEach(family -> add(source, family));
+            } catch (RuntimeException e) {
+                add(source, new FailedFamily("", e));
             }
             if (!outcome.filtered()) {
                 errors.recordCollection(source, lost);

@@ -1,6 +1,5 @@
 package dev.outrigger.metrics.internal;
 
-import java.util.function.Supplier;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.internal.RunningCalls.Running;
 import java.util.ArrayDeque;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

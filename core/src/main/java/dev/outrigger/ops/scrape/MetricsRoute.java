@@ -77,13 +77,18 @@ public final class MetricsRoute implements Handler {
      * @throws dev.outrigger.ops.UnsupportedLibraryException if a feature needs a library that is missing
      */
     public static Route of(
-            MetricsCollector collector, LaneExecutor scrapeLane, EventLoopScheduler timer, LongSupplier nanoTime, Set<MetricsFeature> features) {
+            MetricsCollector collector,
+            LaneExecutor scrapeLane,
+            EventLoopScheduler timer,
+            LongSupplier nanoTime,
+            Set<MetricsFeature> features) {
         AcceptedFormat.requireWriters(features);
         return Route.get("/metrics")
                 .lane(Lane.SCRAPE)
                 .summary("Metrics for Prometheus, as text or OpenMetrics")
                 .describedBy(features.contains(MetricsFeature.PROTOBUF) ? WITH_PROTOBUF : OPERATION)
-                .handledBy(new MetricsRoute(new SharedCollector(collector, scrapeLane, timer, nanoTime), timer, features));
+                .handledBy(
+                        new MetricsRoute(new SharedCollector(collector, scrapeLane, timer, nanoTime), timer, features));
     }
 
     @Override

@@ -217,7 +217,8 @@ class MetricsRouteTest {
             collections.incrementAndGet();
             return List.of(families);
         });
-        return MetricsRoute.of(MetricsCollector.of("outrigger", List.of(source)), new Lane(lane), timer, clock, Set.of());
+        return MetricsRoute.of(
+                MetricsCollector.of("outrigger", List.of(source)), new Lane(lane), timer, clock, Set.of());
     }
 
     private record Lane(Executor executor) implements LaneExecutor {
