@@ -28,6 +28,7 @@ public final class RequestParser {
     private static final int MAX_FIELDS = 100;
     private static final int MAX_HEAD_BYTES = MAX_REQUEST_LINE_BYTES + MAX_HEADER_BYTES;
 
+    private static final byte LF = '\n';
     private static final byte[] GET = Ascii.bytes("GET");
     private static final byte[][] METHODS = methods();
 
@@ -96,8 +97,9 @@ public final class RequestParser {
             throw ProtocolErrors.malformed("it does not begin with a method");
         }
         int end = head.length();
-        for (int i = scanned; i < end; i++) {
-            if (bytes[i] == '\n' && parseLine(bytes, i)) {
+        // With a loop over single bytes here, the JIT compiler would compile the whole parser early, and twice.
+        for (int i = indexOf(bytes, LF, scanned, end); i >= 0; i = indexOf(bytes, LF, i + 1, end)) {
+            if (parseLine(bytes, i)) {
                 head.truncate(i + 1);
                 input.readerIndex(input.readerIndex() - (end - (i + 1)));
                 finish();
