@@ -14,10 +14,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Daemon threads {@code outrigger-NAME-1} and so on, which end when they are idle for 2 s. Safe for use by any thread. */
+/** Daemon threads {@code outrigger-NAME-1} and so on, which end when they are idle. Safe for use by any thread. */
 public final class DaemonThreadPool implements Executor {
 
     private static final long IDLE_SECONDS = 2;
+
+    /** Longer than common intervals of checks and scrapes, since starting a thread costs more than most of their calls. */
+    private static final long LONG_IDLE_SECONDS = 90;
 
     private final String name;
     private final ThreadPoolExecutor pool;
@@ -32,12 +35,14 @@ public final class DaemonThreadPool implements Executor {
         pool.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns a pool that starts each task at once, so that one that hangs delays no other. */
+    /** Returns a pool that starts each task at once, so that one that hangs delays no other. Idle threads last 90 s, so it must be closed. */
     public static DaemonThreadPool unbounded(String name) {
-        return new DaemonThreadPool(name, 0, Integer.MAX_VALUE, new SynchronousQueue<>());
+        DaemonThreadPool threads = new DaemonThreadPool(name, 0, Integer.MAX_VALUE, new SynchronousQueue<>());
+        threads.pool.setKeepAliveTime(LONG_IDLE_SECONDS, TimeUnit.SECONDS);
+        return threads;
     }
 
-    /** Returns a pool in which tasks wait for one of its threads. */
+    /** Returns a pool in which tasks wait for one of its threads. Idle threads last 2 s. */
     public static DaemonThreadPool of(String name, int maxThreads) {
         return new DaemonThreadPool(name, maxThreads, maxThreads, new LinkedBlockingQueue<>());
     }

@@ -341,7 +341,7 @@ final class SidecarAssembly {
     private StatusText statusText(HealthRoutes health) {
         return new StatusText(
                 new StatusText.Node(config.nodeId, config.version, config.pathPrefix),
-                health::report,
+                health::currentReport,
                 cluster::health,
                 cluster::hasLeaveFailed,
                 config.statusLines);
@@ -356,7 +356,7 @@ final class SidecarAssembly {
                         config.access.authenticator.isPresent(),
                         config.isSingleNode(),
                         previousRun),
-                health::report,
+                health::currentReport,
                 cluster::health,
                 cluster::hasLeaveFailed,
                 this::areSecretsStale);

@@ -12,6 +12,7 @@ import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -121,7 +122,9 @@ public final class Connectivity {
 
     private Optional<CheckReport> reportOf(ConnectivityProbe probe) {
         BackgroundCheck check = backgroundChecks.get(probe.name());
-        return check == null ? monitor.report().check(probe.name()) : Optional.of(check.report());
+        return check == null
+                ? monitor.report().at(Duration.ofNanos(monitor.uptimeNanos())).check(probe.name())
+                : Optional.of(check.report());
     }
 
     private synchronized List<Peer> currentPeers() {

@@ -32,6 +32,13 @@ public record CheckReport(
         return new CheckReport(name, options, CheckStatus.STALE, last, lastSuccess, age, stack, totals);
     }
 
+    /** Returns this check after some time without a new outcome. */
+    CheckReport after(Duration time) {
+        return last.isEmpty()
+                ? this
+                : new CheckReport(name, options, status, last, lastSuccess, age.plus(time), stack, totals);
+    }
+
     /** Tells whether this check makes the node not live. */
     public boolean failsLiveness() {
         return status.isFailing() && options.critical() && options.kind() == CheckKind.LIVENESS;

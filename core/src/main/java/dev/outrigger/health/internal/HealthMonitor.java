@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the health checks, polls the shard states, and publishes an immutable {@link HealthReport} at each change and at
- * least once a second.
+ * Runs the health checks, polls the shard states, and publishes an immutable {@link HealthReport} at each change.
+ * It sleeps until something is due. Each time it wakes up, it records a heartbeat, which shows that it works.
  *
  * <p>One daemon thread, {@code outrigger-monitor}, evaluates the results. Each call into the host runs on a thread of
  * its own, {@code outrigger-check-N}, and the monitor stops waiting for it at its timeout. So no call of the host
@@ -34,11 +34,16 @@ public final class HealthMonitor implements AutoCloseable {
 
     private static final Log LOG = Log.of("outrigger.health");
 
-    /** Slightly less than the one second that the class promises. */
+    /** How often the progress of a closed gate is published, and a report that could not be published before. */
     private static final long REPUBLISH_INTERVAL = TimeUnit.MILLISECONDS.toNanos(900);
 
+    private static final long MAX_WAIT = TimeUnit.MINUTES.toNanos(1);
+
+    /** After a longer time without a heartbeat the monitor may count as stalled, which only a new report ends. */
+    private static final long MAX_SILENCE = TimeUnit.SECONDS.toNanos(4);
+
     /** The longest wait between two ticks while calls run. JVM pauses are measured with this precision. */
-    private static final long HEARTBEAT = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_WAIT_DURING_CALLS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long MIN_WAIT = TimeUnit.MILLISECONDS.toNanos(1);
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
@@ -48,23 +53,21 @@ public final class HealthMonitor implements AutoCloseable {
     private final Executor executor;
     private final Optional<DaemonThreadPool> ownExecutor;
     private final List<ScheduledCheck> checks;
-    private final List<MonitoredGate> gates;
+    private final MonitoredGates gates;
     private final Optional<ShardProvider> provider;
     private final @Nullable ShardPoller shardPoller;
     private final Supplier<TrafficRule> trafficRule;
     private final RepeatingThread thread = new RepeatingThread("outrigger-monitor", LOG, RETRY_DELAY, this::tick);
     private final TransitionHistory transitions = new TransitionHistory();
     private final TransitionLog log;
+    private final ReportPublisher publisher = new ReportPublisher();
     private final Object lock = new Object();
-
-    /** Guarded by the lock. */
-    private final List<Consumer<HealthReport>> listeners = new ArrayList<>();
 
     /** Checks that are not part of the report. Guarded by the lock. */
     private final List<ScheduledCheck> backgroundChecks = new ArrayList<>();
 
-    /** Guarded by the lock. */
-    private boolean startCalled;
+    /** Written under the lock, after {@link #startedAt}. */
+    private volatile boolean startCalled;
 
     /** Guarded by the lock. */
     private boolean started;
@@ -75,11 +78,14 @@ public final class HealthMonitor implements AutoCloseable {
     /** Guarded by the lock. */
     private boolean closed;
 
-    /** Elapsed time. Guarded by the lock. */
+    /** Whether the latest attempt to publish has failed, for lack of memory for example. Guarded by the lock. */
+    private boolean unpublished;
+
+    /** Elapsed time. Written once, under the lock. */
     private long startedAt;
 
-    /** Elapsed time. Guarded by the lock. */
-    private long publishedAt;
+    /** Elapsed time. Written under the lock. */
+    private volatile long heartbeatAt;
 
     /** The elapsed time at which the next tick is due. Used by the monitor thread only. */
     private long wakeAt;
@@ -95,14 +101,14 @@ public final class HealthMonitor implements AutoCloseable {
         checks = builder.checks.values().stream()
                 .map(check -> check.apply(clock))
                 .toList();
-        gates = List.copyOf(builder.gates.values());
+        gates = new MonitoredGates(List.copyOf(builder.gates.values()));
         provider = Optional.ofNullable(builder.provider);
         shardPoller = builder.shardPoller(clock);
         log = new TransitionLog(builder.member);
         trafficRule = builder.trafficRule();
-        publishedAt = clock.elapsedNanos();
+        heartbeatAt = clock.elapsedNanos();
         report = newReport(0);
-        attachGates();
+        gates.attach(this::publishNow);
     }
 
     /** Returns a builder of a monitor without checks. */
@@ -126,8 +132,8 @@ public final class HealthMonitor implements AutoCloseable {
             if (startCalled || closed) {
                 throw new IllegalStateException("health monitor: started or closed before (expected: new)");
             }
-            startCalled = true;
             startedAt = clock.elapsedNanos();
+            startCalled = true;
             wakeAt = startedAt;
         }
         publishNow();
@@ -136,6 +142,26 @@ public final class HealthMonitor implements AutoCloseable {
     /** Returns the latest report. One volatile read. */
     public HealthReport report() {
         return report;
+    }
+
+    /** Returns the nanoseconds since the start; zero before. Takes no lock. */
+    public long uptimeNanos() {
+        return startCalled ? clock.elapsedNanos() - startedAt : 0;
+    }
+
+    /** Returns the nanoseconds since the last heartbeat, pauses included. Takes no lock. */
+    public long nanosSinceHeartbeat() {
+        return clock.elapsedNanos() - heartbeatAt;
+    }
+
+    /** Returns a value that changes with each heartbeat. Takes no lock. */
+    public long lastHeartbeat() {
+        return heartbeatAt;
+    }
+
+    /** Wakes the monitor, so that it records a heartbeat if it works. Does not wait. */
+    public void requestHeartbeat() {
+        thread.wake();
     }
 
     /** Returns the last 64 status changes, oldest first. */
@@ -152,12 +178,11 @@ public final class HealthMonitor implements AutoCloseable {
      * Adds a listener. It receives the latest report at once, and each new report before {@link #report()} returns it.
      *
      * @param listener called on the thread that publishes the report, never by two threads at once. Must return quickly
-     *     and must not call the monitor. An exception is logged and otherwise ignored.
+     *     and must not call the monitor. An exception is logged, and the report is published again.
      */
     public void addListener(Consumer<HealthReport> listener) {
         synchronized (lock) {
-            listeners.add(listener);
-            notifyListener(listener, report);
+            unpublished |= !publisher.add(listener, report);
         }
     }
 
@@ -218,7 +243,7 @@ public final class HealthMonitor implements AutoCloseable {
                 publish(report.heartbeat());
             }
         } finally { // A report can fail for lack of memory; the threads must end anyway.
-            gates.forEach(MonitoredGate::detach);
+            gates.detach();
             stopThreads();
         }
     }
@@ -232,13 +257,14 @@ public final class HealthMonitor implements AutoCloseable {
         long wait;
         synchronized (lock) {
             if (closed) {
-                return REPUBLISH_INTERVAL;
+                return MAX_WAIT;
             }
             long now = clock.activeNanos();
-            boolean changed = advance(now);
-            if (changed || clock.elapsedNanos() - publishedAt >= REPUBLISH_INTERVAL) {
+            long silence = nanosSinceHeartbeat();
+            if (advance(now) || silence > MAX_SILENCE || isReportOutdated()) {
                 changes = publish(report.heartbeat() + 1);
             }
+            heartbeatAt += silence;
             starts = startDueCalls(now);
             wait = untilNextEvent(now);
             wakeAt = clock.elapsedNanos() + wait;
@@ -248,20 +274,6 @@ public final class HealthMonitor implements AutoCloseable {
         }
         log.write(changes);
         return wait;
-    }
-
-    /** Attaches all gates or none, so that after a failure the gates can be used by another monitor. */
-    private void attachGates() {
-        List<MonitoredGate> attached = new ArrayList<>();
-        try {
-            for (MonitoredGate gate : gates) {
-                gate.attach(this::publishNow);
-                attached.add(gate);
-            }
-        } catch (IllegalArgumentException alreadyAttached) {
-            attached.forEach(MonitoredGate::detach);
-            throw alreadyAttached;
-        }
     }
 
     private boolean advance(long now) {
@@ -274,6 +286,13 @@ public final class HealthMonitor implements AutoCloseable {
             check.advance(now);
         }
         return changed;
+    }
+
+    /** Looks for the changes of which nothing tells the monitor. */
+    private boolean isReportOutdated() {
+        return unpublished
+                || gates.haveChangedSince(report)
+                || trafficRule.get().memberUp() != report.trafficRule().memberUp();
     }
 
     private List<ScheduledCheck> allChecks() {
@@ -295,7 +314,7 @@ public final class HealthMonitor implements AutoCloseable {
     }
 
     private long untilNextEvent(long now) {
-        long wait = publishedAt + REPUBLISH_INTERVAL - clock.elapsedNanos();
+        long wait = unpublished || gates.isAnyClosed() ? REPUBLISH_INTERVAL : MAX_WAIT;
         boolean running = shardPoller != null && shardPoller.isRunning();
         if (shardPoller != null) {
             wait = Math.min(wait, shardPoller.nextEventAt() - now);
@@ -304,7 +323,7 @@ public final class HealthMonitor implements AutoCloseable {
             wait = Math.min(wait, check.nextEventAt() - now);
             running |= check.isRunning();
         }
-        return Math.max(MIN_WAIT, running ? Math.min(wait, HEARTBEAT) : wait);
+        return Math.max(MIN_WAIT, running ? Math.min(wait, MAX_WAIT_DURING_CALLS) : wait);
     }
 
     /** Publishes a report on the calling thread, so that the change is visible when the call returns. */
@@ -314,38 +333,27 @@ public final class HealthMonitor implements AutoCloseable {
             if (closed) {
                 return;
             }
+            thread.wake(); // A gate may have closed, or the next line may fail.
             changes = publish(report.heartbeat());
         }
         log.write(changes);
     }
 
     private List<Transition> publish(long heartbeat) {
+        unpublished = true;
         HealthReport next = newReport(heartbeat);
         List<Transition> changes = transitions.recordChanges(report, next);
-        for (Consumer<HealthReport> listener : listeners) {
-            notifyListener(listener, next);
-        }
+        unpublished = !publisher.publish(next);
         report = next;
-        publishedAt = clock.elapsedNanos();
         return changes;
-    }
-
-    private static void notifyListener(Consumer<HealthReport> listener, HealthReport next) {
-        try {
-            listener.accept(next);
-        } catch (RuntimeException | Error failure) {
-            LOG.error("a listener of health reports failed", failure);
-        }
     }
 
     private HealthReport newReport(long heartbeat) {
         long elapsed = clock.elapsedNanos();
-        List<GateReport> gateReports = new ArrayList<>();
+        List<GateReport> gateReports = gates.reports();
         boolean allHaveBeenOpen = true;
-        for (MonitoredGate gate : gates) {
-            GateReport gateReport = gate.report();
-            gateReports.add(gateReport);
-            allHaveBeenOpen &= gateReport.hasBeenOpen();
+        for (GateReport gate : gateReports) {
+            allHaveBeenOpen &= gate.hasBeenOpen();
         }
         started = started || (startCalled && allHaveBeenOpen);
         List<CheckReport> checkReports = new ArrayList<>();
@@ -360,7 +368,7 @@ public final class HealthMonitor implements AutoCloseable {
                 started,
                 MonitorState.RUNNING,
                 Collections.unmodifiableList(checkReports),
-                Collections.unmodifiableList(gateReports),
+                gateReports,
                 shardPoller == null ? ShardReport.NO_PROVIDER : shardPoller.report(),
                 trafficRule.get());
     }

@@ -69,6 +69,26 @@ public record HealthReport(
         return with(state, dead ? checks.stream().map(CheckReport::stale).toList() : checks);
     }
 
+    /** Returns this report at a later uptime, with the ages that its checks have then. */
+    public HealthReport at(Duration newUptime) {
+        Duration passed = newUptime.minus(uptime);
+        List<CheckReport> older = new ArrayList<>();
+        for (CheckReport check : checks) {
+            older.add(check.after(passed));
+        }
+        return new HealthReport(
+                heartbeat,
+                time.plus(passed),
+                newUptime,
+                lifecycle,
+                started,
+                monitor,
+                List.copyOf(older),
+                gates,
+                shards,
+                trafficRule);
+    }
+
     private HealthReport with(MonitorState newMonitor, List<CheckReport> newChecks) {
         return new HealthReport(
                 heartbeat, time, uptime, lifecycle, started, newMonitor, newChecks, gates, shards, trafficRule);

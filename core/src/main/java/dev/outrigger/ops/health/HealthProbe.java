@@ -42,6 +42,11 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
     }
 
     @Override
+    public boolean showsTimes(ProbeResponses responses) {
+        return true;
+    }
+
+    @Override
     public VerdictETag etag(ProbeResponses responses) {
         return responses.etags().health();
     }

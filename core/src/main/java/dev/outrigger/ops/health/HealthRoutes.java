@@ -81,7 +81,7 @@ public final class HealthRoutes {
     public static HealthRoutes of(
             String nodeId, HealthMonitor monitor, Executor opsLane, EventLoopScheduler loop, LongSupplier nanoTime) {
         HealthRoutes routes = new HealthRoutes(nodeId, monitor, opsLane, loop, nanoTime);
-        routes.responseCache.subscribe(monitor, routes::onReport);
+        routes.responseCache.subscribe(routes::onReport);
         return routes;
     }
 
@@ -137,19 +137,27 @@ public final class HealthRoutes {
         return responseCache.latest().report();
     }
 
+    /** Returns {@link #report()} with the present uptime and ages of checks. Takes no lock. */
+    public HealthReport currentReport() {
+        return responseCache.currentReport();
+    }
+
     /**
-     * Called by the event loop twice a second. If the monitor publishes no report for 5 seconds, the node becomes not ready
-     * with the reason {@code monitor_stalled}; after a minute it is no longer live. A long pause of the process counts as
-     * one call.
+     * Called by the event loop at least every two seconds. If the monitor has no heartbeat for 5 seconds, the node becomes not ready
+     * with the reason {@code monitor_stalled}; after a minute it is no longer live.
+     *
+     * @param runNanos how long the event loop has run since the last call, without pauses of the process
+     * @return whether the next call must follow within half a second
      */
-    public void tick() {
-        responseCache.tick();
+    public boolean tick(long runNanos) {
+        boolean late = responseCache.tick(runNanos);
         shardListCache.tick();
         HealthReport report = responseCache.latest().report();
         if (report.monitor() != monitorState) {
             logMonitor(report);
             monitorState = report.monitor();
         }
+        return late;
     }
 
     /** Logs what the monitor cannot log itself. */
@@ -191,8 +199,7 @@ public final class HealthRoutes {
     private Handler checkHandler(boolean liveness) {
         return request -> {
             CheckReport check = responseCache
-                    .latest()
-                    .report()
+                    .currentReport()
                     .check(request.pathParameter("name"))
                     .filter(found -> !liveness || found.options().kind() == CheckKind.LIVENESS)
                     .orElseThrow(() -> Problem.notFound("No such check").asException());

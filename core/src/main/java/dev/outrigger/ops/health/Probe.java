@@ -14,6 +14,11 @@ interface Probe {
         return false;
     }
 
+    /** Tells whether the response may show the uptime or the age of a check, or depend on them. */
+    default boolean showsTimes(ProbeResponses responses) {
+        return false;
+    }
+
     /** Returns the tag that identifies the current verdict. */
     VerdictETag etag(ProbeResponses responses);
 

@@ -30,7 +30,11 @@ record ProbeHandler(Probe probe, ProbeResponseCache responseCache, LongPolls lon
         if (mayWait && query.checks().isAll() && matchesETag(request, probe.etag(responses))) {
             return longPolls.add(probe, query, responses, wait.get());
         }
-        return probe.respond(responses, query);
+        return probe.respond(
+                probe.showsTimes(responses)
+                        ? responseCache.withCurrentTimes(responses, query.detailLevel())
+                        : responses,
+                query);
     }
 
     private static boolean matchesETag(Request request, VerdictETag tag) {

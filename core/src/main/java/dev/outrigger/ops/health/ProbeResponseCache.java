@@ -5,23 +5,31 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.MonitorState;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the responses for the latest report. They are encoded on the thread that publishes the report, and a request
- * reads them with one volatile read. Also detects on the event loop that the monitor has stopped publishing, and
+ * reads them with one volatile read. Also detects on the event loop that the monitor has stopped working, and
  * publishes that itself, without a lock.
  */
 final class ProbeResponseCache {
 
-    /** Five seconds at two ticks a second. A JVM pause counts as one tick, however long it is. */
-    private static final int STALLED_AFTER_TICKS = 10;
+    /** After this time the monitor is asked for a heartbeat. Two more calls of {@link #tick} come before it counts as stalled. */
+    private static final long ASK_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
-    /** One minute: long enough that no busy machine is the cause, since the event loop works all that time. */
-    private static final int DEAD_AFTER_TICKS = 120;
+    private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** Long enough that no busy machine is the cause, since the event loop works all that time. */
+    private static final long DEAD_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** How old the uptime and the ages of checks in a response may be. */
+    private static final long MAX_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
+    private final HealthMonitor monitor;
     private final HealthJson healthJson;
     private final AtomicReference<ProbeResponses> latest;
     private volatile Runnable onChange = () -> {};
@@ -32,10 +40,20 @@ final class ProbeResponseCache {
     /** Used on the event loop only. */
     private long lastHeartbeat;
 
-    /** Used on the event loop only. */
-    private int ticksUnchanged;
+    /** The heartbeat of the last report that was seen. Used on the event loop only. */
+    private long lastReported;
+
+    /** How long the event loop has run since the monitor last worked. Used on the event loop only. */
+    private long silenceNanos;
+
+    /** By the ordinal of the detail level. Used on the event loop only. */
+    private final @Nullable Aged[] aged = new Aged[DetailLevel.values().length];
+
+    /** Responses that were encoded again after their publication. */
+    private record Aged(ProbeResponses published, ProbeResponses responses) {}
 
     ProbeResponseCache(HealthMonitor monitor, HealthJson healthJson) {
+        this.monitor = monitor;
         this.healthJson = healthJson;
         this.latest = new AtomicReference<>(ProbeResponses.first(monitor.report(), healthJson));
     }
@@ -45,7 +63,7 @@ final class ProbeResponseCache {
      *
      * @param newOnChange runs after each change of the responses, on any thread
      */
-    void subscribe(HealthMonitor monitor, Runnable newOnChange) {
+    void subscribe(Runnable newOnChange) {
         onChange = newOnChange;
         monitor.addListener(this::onReport);
     }
@@ -59,23 +77,66 @@ final class ProbeResponseCache {
         return requireNonNull(latest.get());
     }
 
-    /** Called by the event loop twice a second. */
-    void tick() {
+    /** Returns the latest report with the present uptime and ages. That of a stalled monitor stays as it was. */
+    HealthReport currentReport() {
         HealthReport report = latest().report();
-        ticksUnchanged = report.heartbeat() == lastHeartbeat ? ticksUnchanged + 1 : 0;
-        lastHeartbeat = report.heartbeat();
+        return report.monitor() == MonitorState.RUNNING ? report.at(Duration.ofNanos(monitor.uptimeNanos())) : report;
+    }
+
+    /**
+     * Returns responses whose uptime and ages are less than a second old. The monitor publishes only changes, so this encodes them
+     * again, at most about once a second. Called on the event loop.
+     */
+    @SuppressWarnings("ReferenceEquality") // Each publication has its own responses.
+    ProbeResponses withCurrentTimes(ProbeResponses published, DetailLevel detailLevel) {
+        Aged known = aged[detailLevel.ordinal()];
+        ProbeResponses responses = known != null && known.published() == published ? known.responses() : published;
+        long age = monitor.uptimeNanos() - responses.report().uptime().toNanos();
+        if (age < MAX_AGE_NANOS || published.report().monitor() != MonitorState.RUNNING) {
+            return responses;
+        }
+        try {
+            responses = published.at(Duration.ofNanos(monitor.uptimeNanos()), detailLevel, healthJson);
+            aged[detailLevel.ordinal()] = new Aged(published, responses);
+        } catch (OutOfMemoryError e) {
+            // The verdict is still true.
+        }
+        return responses;
+    }
+
+    /**
+     * Watches the monitor. Called on the event loop.
+     *
+     * @param runNanos how long the event loop has run since the last call, without pauses
+     * @return whether the monitor was asked for a heartbeat in vain
+     */
+    boolean tick(long runNanos) {
+        HealthReport report = latest().report();
+        boolean asked = silenceNanos >= ASK_AFTER_NANOS;
+        long heartbeat = monitor.lastHeartbeat();
+        // A heartbeat does not count if the latest report could not be encoded.
+        boolean works = report.heartbeat() != lastReported
+                || (heartbeat != lastHeartbeat
+                        && lastReported >= monitor.report().heartbeat());
+        lastHeartbeat = heartbeat;
+        lastReported = report.heartbeat();
+        silenceNanos = works ? Math.min(runNanos, monitor.nanosSinceHeartbeat()) : silenceNanos + runNanos;
+        if (silenceNanos >= ASK_AFTER_NANOS) {
+            monitor.requestHeartbeat();
+        }
         MonitorState state = monitorState();
         if (state.compareTo(report.monitor()) > 0) {
             replace(previous ->
-                    previous.report().heartbeat() == lastHeartbeat ? withStoppedMonitor(previous, state) : previous);
+                    previous.report().heartbeat() == lastReported ? withStoppedMonitor(previous, state) : previous);
         }
+        return asked && !works;
     }
 
     private MonitorState monitorState() {
-        if (ticksUnchanged >= DEAD_AFTER_TICKS) {
+        if (silenceNanos >= DEAD_NANOS) {
             return MonitorState.DEAD;
         }
-        return ticksUnchanged >= STALLED_AFTER_TICKS ? MonitorState.STALLED : MonitorState.RUNNING;
+        return silenceNanos >= STALLED_NANOS ? MonitorState.STALLED : MonitorState.RUNNING;
     }
 
     private ProbeResponses withStoppedMonitor(ProbeResponses previous, MonitorState state) {

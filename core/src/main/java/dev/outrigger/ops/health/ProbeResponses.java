@@ -4,6 +4,7 @@ import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.MonitorState;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Response;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -68,6 +69,15 @@ record ProbeResponses(
                 health.full.withReady(dead.full.ready()),
                 dead.quick,
                 startup);
+    }
+
+    /** Returns these responses with the same verdicts at a later uptime. Only those of one detail level are encoded again. */
+    ProbeResponses at(Duration uptime, DetailLevel detailLevel, HealthJson healthJson) {
+        HealthReport later = report.at(uptime);
+        ReportResponses encoded = ReportResponses.of(later, healthJson, detailLevel, etags);
+        return detailLevel == DetailLevel.FULL
+                ? new ProbeResponses(later, etags, summary, encoded, quick, startup)
+                : new ProbeResponses(later, etags, encoded, full, quick, startup);
     }
 
     ReportResponses at(DetailLevel detailLevel) {

@@ -25,6 +25,13 @@ record ReadyProbe(HealthJson healthJson, String title) implements Probe {
         return addHeaders(respond(report, query, warnings), responses, query);
     }
 
+    /** The problems of a node that is not ready are left out in its first second. */
+    @Override
+    public boolean showsTimes(ProbeResponses responses) {
+        return !responses.report().checks().isEmpty()
+                || responses.summary().ready().status() != 200;
+    }
+
     @Override
     public VerdictETag etag(ProbeResponses responses) {
         return responses.etags().ready();

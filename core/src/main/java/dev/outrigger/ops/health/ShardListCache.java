@@ -106,7 +106,7 @@ final class ShardListCache {
         return Response.async(waiter.response(), () -> waiters.remove(waiter));
     }
 
-    /** Releases the memory of a list that no request has needed for a while. Called twice a second. */
+    /** Releases the memory of a list that no request has needed for a while. Called at each tick of the event loop. */
     void tick() {
         if (!running && openBodies.get() == 0 && nanoTime.getAsLong() - endedAt > BUFFER_RETENTION_NANOS) {
             latest = null;

@@ -107,13 +107,24 @@ class HealthMonitorLifecycleTest {
     }
 
     @Test
-    void aReportIsPublishedAtLeastOnceASecond() {
+    void withoutAChangeThereIsAHeartbeatButNoReport() {
+        recovery.open();
         HealthReport before = monitor.report();
 
-        monitor.advance(Duration.ofSeconds(1));
+        monitor.advance(Duration.ofSeconds(10));
 
-        assertThat(monitor.report().heartbeat()).isGreaterThan(before.heartbeat());
-        assertThat(monitor.report().uptime()).isBetween(Duration.ofMillis(900), Duration.ofSeconds(1));
+        assertThat(monitor.report()).isSameAs(before);
+        assertThat(Duration.ofNanos(monitor.healthMonitor.nanosSinceHeartbeat()))
+                .isZero();
+    }
+
+    @Test
+    void theMonitorWakesUpEachSecondOnlyWhileAGateIsClosed() {
+        assertThat(Duration.ofNanos(monitor.healthMonitor.tick())).isLessThan(Duration.ofSeconds(1));
+
+        recovery.open();
+
+        assertThat(Duration.ofNanos(monitor.healthMonitor.tick())).isEqualTo(Duration.ofMinutes(1));
     }
 
     @Test

@@ -99,11 +99,15 @@ class HealthMonitorThreadsTest {
         try (HealthMonitor monitor = HealthMonitor.builder().build()) {
             monitor.start();
             await().until(() -> !ownThreads().isEmpty());
-            long before = monitor.report().heartbeat();
 
             ownThreads().forEach(Thread::interrupt);
 
-            await().until(() -> monitor.report().heartbeat() > before + 1);
+            CountDownLatch called = new CountDownLatch(2);
+            monitor.startBackgroundCheck("a", CheckOptions.readiness().interval(Duration.ofMillis(100)), () -> {
+                called.countDown();
+                return HealthResult.healthy();
+            });
+            await().until(() -> called.getCount() == 0);
         }
     }
 

@@ -93,7 +93,8 @@ class JvmPauseTest {
     @Test
     void ticksThatFailAreNoPause() {
         ManualMonitor monitor = newMonitor();
-        monitor.runDueChecks();
+        monitor.healthMonitor.tick();
+        monitor.executor.runAll();
         monitor.clock.setFailing(true);
         int failures = 0;
         for (int i = 0; i < 50; i++) {

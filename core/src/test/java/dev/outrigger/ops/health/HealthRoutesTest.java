@@ -111,7 +111,7 @@ class HealthRoutesTest {
     void aStartingNodeReportsItsReasonsAndProgress() {
         ProbeClient client = new ProbeClient(HealthMonitor.builder().gate(recovery));
         recovery.progress(3, 10, "replaying the log");
-        client.monitor.advance(Duration.ofSeconds(1));
+        client.monitor.advance(Duration.ofMillis(900));
 
         assertThat(client.get("/startup")).isEqualTo("""
                 503 {"ok":false,"status":"starting","reasons":["starting","gate:recovery"],\

@@ -36,7 +36,7 @@ public final class ProbeClient {
         routes = HealthRoutes.of("node0", monitor.healthMonitor, lane, loop, monitor.clock);
         table = RouteTable.of("", routes.routes());
         routes.warmUp();
-        routes.tick();
+        routes.tick(0);
     }
 
     Response send(FakeRequest request) {
@@ -71,9 +71,10 @@ public final class ProbeClient {
     void advance(Duration duration) {
         Duration beat = Duration.ofMillis(500);
         for (Duration left = duration; left.compareTo(Duration.ZERO) > 0; left = left.minus(beat)) {
-            monitor.clock.advance(left.compareTo(beat) < 0 ? left : beat);
+            Duration step = left.compareTo(beat) < 0 ? left : beat;
+            monitor.clock.advance(step);
             loop.runDue();
-            routes.tick();
+            routes.tick(step.toNanos());
         }
     }
 

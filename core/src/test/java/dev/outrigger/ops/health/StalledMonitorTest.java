@@ -29,7 +29,7 @@ class StalledMonitorTest {
     @BeforeEach
     void startWithAHealthyNode() {
         client.monitor.runDueChecks();
-        client.advance(Duration.ofSeconds(5));
+        client.advance(Duration.ofMillis(4_500));
         assertThat(client.statusCode("/ready")).isEqualTo(200);
         assertThat(client.get("/health/quick")).isEqualTo("200 OK");
     }
@@ -76,13 +76,13 @@ class StalledMonitorTest {
         ProbeClient node = new ProbeClient(HealthMonitor.builder()
                 .check(
                         "engine",
-                        CheckOptions.liveness(),
+                        CheckOptions.liveness().interval(Duration.ofSeconds(1)),
                         () -> HealthResult.healthy().withDetail("free", detail)));
         node.monitor.runDueChecks();
         assertThat(node.get("/health/quick")).isEqualTo("200 OK");
 
         memoryIsFull.set(true);
-        runWithMonitor(node, Duration.ofSeconds(6));
+        runWithMonitor(node, Duration.ofSeconds(7));
         assertThat(node.get("/health/quick")).isEqualTo("503 UNAVAILABLE");
         assertThat(node.get("/ready"))
                 .startsWith("503 {\"ok\":false,\"status\":\"not_ready\",\"reasons\":[\"monitor_stalled\"],")

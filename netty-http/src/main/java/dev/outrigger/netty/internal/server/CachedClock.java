@@ -2,27 +2,29 @@ package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.netty.internal.http1.Ascii;
 import java.time.InstantSource;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
+import java.time.LocalDate;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A clock that the event loop refreshes a few times per second, because reading the time for each request would be slower. The
- * precision is enough for time limits of seconds and for the {@code Date} header. While the JVM is paused the clock does not
- * advance, so that no client exceeds a time limit because of the pause. Confined to the event loop.
+ * A clock that the event loop refreshes at each tick, and when input arrives after a quiet time. It is at most a quarter of a second behind
+ * while a connection is in use, which is enough for time limits of seconds and for the {@code Date} header. While the JVM is paused the clock
+ * does not advance, so that no client exceeds a time limit because of the pause. Confined to the event loop.
  */
 public final class CachedClock {
 
-    /** The clock advances by at most this time per refresh. A longer interval means that the JVM was paused. */
-    private static final long MAX_STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PRECISION_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int SECONDS_PER_DAY = 86_400;
+    private static final int HOUR_INDEX = "Date: Sat, 21 Nov 2026 ".length();
 
     private final LongSupplier nanoTime;
     private final InstantSource wallClock;
+    private long maxStepNanos = Ticker.MAX_STEP_NANOS;
     private long lastReadNanos;
     private long nanos;
     private long millis;
-    private long second = Long.MIN_VALUE;
+    private long second;
+    private long day = Long.MIN_VALUE;
     private byte[] dateHeader = new byte[0];
 
     public CachedClock(LongSupplier nanoTime, InstantSource wallClock) {
@@ -30,43 +32,25 @@ public final class CachedClock {
         this.wallClock = wallClock;
         this.lastReadNanos = nanoTime.getAsLong();
         refresh();
+        formatDate(millis / 1_000);
+    }
+
+    /** Limits how far the clock advances at a refresh. A longer interval means that the JVM was paused. */
+    void limitStep(long maxNanos) {
+        maxStepNanos = maxNanos;
     }
 
     void refresh() {
         long before = lastReadNanos;
         lastReadNanos = nanoTime.getAsLong();
-        nanos += Math.min(lastReadNanos - before, MAX_STEP_NANOS);
+        nanos += Math.min(lastReadNanos - before, maxStepNanos);
         millis = wallClock.millis();
-        long now = Math.floorDiv(millis, 1000L);
-        if (now != second) {
-            second = now;
-            dateHeader = Ascii.bytes("Date: " + httpDate(now) + "\r\n");
+    }
+
+    void refreshIfOld() {
+        if (nanoTime.getAsLong() - lastReadNanos >= PRECISION_NANOS) {
+            refresh();
         }
-    }
-
-    /** Formats a time as RFC 9110 asks. A {@code DateTimeFormatter} would load the texts of a locale, which delays the start. */
-    private static String httpDate(long epochSecond) {
-        LocalDateTime time = LocalDateTime.ofEpochSecond(epochSecond, 0, ZoneOffset.UTC);
-        int day = 3 * time.getDayOfWeek().ordinal();
-        int month = 3 * time.getMonth().ordinal();
-        return "MonTueWedThuFriSatSun".substring(day, day + 3)
-                + ", "
-                + twoDigits(time.getDayOfMonth())
-                + ' '
-                + "JanFebMarAprMayJunJulAugSepOctNovDec".substring(month, month + 3)
-                + ' '
-                + time.getYear()
-                + ' '
-                + twoDigits(time.getHour())
-                + ':'
-                + twoDigits(time.getMinute())
-                + ':'
-                + twoDigits(time.getSecond())
-                + " GMT";
-    }
-
-    private static String twoDigits(int number) {
-        return number < 10 ? "0" + number : Integer.toString(number);
     }
 
     /** Returns how long the event loop had been running at the last refresh, in nanoseconds, without pauses. */
@@ -84,8 +68,43 @@ public final class CachedClock {
         return millis;
     }
 
-    /** Returns the {@code Date} header line, with its line end. */
+    /** Returns the {@code Date} header line, with its line end. The next call may change the array. */
     byte[] dateHeader() {
+        if (millis / 1_000 != second) {
+            formatDate(millis / 1_000);
+        }
         return dateHeader;
+    }
+
+    /** Needs memory only once a day. */
+    private void formatDate(long epochSecond) {
+        long today = Math.floorDiv(epochSecond, SECONDS_PER_DAY);
+        if (today != day) {
+            dateHeader = Ascii.bytes("Date: " + httpDay(LocalDate.ofEpochDay(today)) + " 00:00:00 GMT\r\n");
+            day = today;
+        }
+        int time = Math.floorMod(epochSecond, SECONDS_PER_DAY);
+        putTwoDigits(HOUR_INDEX, time / 3_600);
+        putTwoDigits(HOUR_INDEX + 3, time / 60 % 60);
+        putTwoDigits(HOUR_INDEX + 6, time % 60);
+        second = epochSecond;
+    }
+
+    /** Formats a day as RFC 9110 asks. A {@code DateTimeFormatter} would load the texts of a locale, which delays the start. */
+    private static String httpDay(LocalDate date) {
+        int weekday = 3 * date.getDayOfWeek().ordinal();
+        int month = 3 * date.getMonth().ordinal();
+        return "MonTueWedThuFriSatSun".substring(weekday, weekday + 3)
+                + (date.getDayOfMonth() < 10 ? ", 0" : ", ")
+                + date.getDayOfMonth()
+                + ' '
+                + "JanFebMarAprMayJunJulAugSepOctNovDec".substring(month, month + 3)
+                + ' '
+                + date.getYear();
+    }
+
+    private void putTwoDigits(int index, int number) {
+        dateHeader[index] = (byte) ('0' + number / 10);
+        dateHeader[index + 1] = (byte) ('0' + number % 10);
     }
 }

@@ -30,6 +30,7 @@ final class ConnectionInitializer {
     }
 
     void initialize(Channel channel) {
+        context.clock().refreshIfOld();
         RemotePeer peer = new RemotePeer(channel);
         if (!addressFilter.accepts(peer)) {
             warnings.warn(RateLimitedWarnings.Kind.ADDRESS_NOT_ALLOWED, peer);

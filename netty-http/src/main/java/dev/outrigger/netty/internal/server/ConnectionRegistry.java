@@ -3,10 +3,10 @@ package dev.outrigger.netty.internal.server;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The open connections of a server, up to a maximum.
@@ -27,6 +27,7 @@ public final class ConnectionRegistry {
 
     private final Set<HttpConnection> open = new LinkedHashSet<>();
     private final int maxConnections;
+    private @Nullable Ticker ticker;
     private long acceptBatch;
     private boolean draining;
 
@@ -100,11 +101,24 @@ public final class ConnectionRegistry {
         open.remove(connection);
     }
 
-    /** Closes connections that have exceeded a time limit. */
-    void checkTimeouts(long nowNanos) {
-        for (HttpConnection connection : List.copyOf(open)) {
-            connection.checkTimeouts(nowNanos);
+    void setTicker(Ticker serverTicker) {
+        ticker = serverTicker;
+    }
+
+    /** Makes the next tick come within a quarter of a second. */
+    void requestFastTick() {
+        if (ticker != null) {
+            ticker.speedUp();
         }
+    }
+
+    /** Closes connections that have exceeded a time limit. Returns whether one is in use, or may exceed a limit before a slow tick. */
+    boolean checkTimeouts(long nowNanos) {
+        boolean fast = false;
+        for (HttpConnection connection : open.toArray(new HttpConnection[0])) {
+            fast |= connection.checkTimeouts(nowNanos);
+        }
+        return fast;
     }
 
     /** Closes each connection after its next response. */

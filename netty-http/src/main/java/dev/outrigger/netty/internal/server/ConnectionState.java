@@ -25,8 +25,20 @@ enum ConnectionState {
     LINGERING,
     CLOSED;
 
+    private static final int MAX_READ_AHEAD_BYTES = 16 * 1024;
+
     /** Returns whether received bytes are parsed now. */
     boolean acceptsInput() {
         return this == IDLE || this == HEAD || this == BODY;
+    }
+
+    /** Returns whether to read from the socket, given the bytes that were received and not parsed yet. */
+    boolean wantsInput(int unreadBytes) {
+        return switch (this) {
+            case IDLE, HEAD, BODY -> unreadBytes == 0;
+            case HANDLING, SENDING -> unreadBytes < MAX_READ_AHEAD_BYTES;
+            case LINGERING -> true;
+            case CLOSING, CLOSED -> false;
+        };
     }
 }

@@ -30,7 +30,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final Log LOG = Log.of("outrigger.http");
     private static final int MAX_BODY_BYTES = 64 * 1024;
-    private static final int MAX_READ_AHEAD_BYTES = 16 * 1024;
 
     private final ServerContext context;
     private final ConnectionRegistry connections;
@@ -85,6 +84,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             closer.discard(bytes);
             return;
         }
+        context.clock().refreshIfOld();
         receiveBuffer.add(bytes);
         process();
     }
@@ -93,6 +93,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     public void channelReadComplete(ChannelHandlerContext ctx) {
         sendBuffer.flush();
         readMore();
+        if (isInUse()) {
+            connections.requestFastTick();
+        }
     }
 
     @Override
@@ -167,20 +170,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void readMore() {
-        if (inputEnded) {
-            if (state.acceptsInput() && receiveBuffer.size() == 0) {
-                closeAfterResponse();
-            }
-            return;
-        }
-        boolean wanted = switch (state) {
-            case IDLE, HEAD, BODY -> receiveBuffer.size() == 0;
-            case HANDLING, SENDING -> receiveBuffer.size() < MAX_READ_AHEAD_BYTES;
-            case LINGERING -> true;
-            case CLOSING, CLOSED -> false;
-        };
-        if (wanted) {
+        if (!inputEnded && state.wantsInput(receiveBuffer.size())) {
             channel.read();
+        } else if (inputEnded && state.acceptsInput() && receiveBuffer.size() == 0) {
+            closeAfterResponse();
         }
     }
 
@@ -330,9 +323,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         state = next;
     }
 
-    /** Closes the connection if the client has exceeded a time limit. Throws nothing. */
-    void checkTimeouts(long nowNanos) {
+    /** Closes the connection if the client has exceeded a time limit. Returns whether it needs fast ticks. Throws nothing. */
+    boolean checkTimeouts(long nowNanos) {
         ConnectionTasks.run(channel, () -> closeIfTooSlow(nowNanos));
+        long untilSlowTick = nowNanos + Ticker.MAX_STEP_NANOS - stateSinceNanos;
+        return isInUse() || ClientTimeouts.isExceeded(state, !hasReceivedRequest, untilSlowTick);
+    }
+
+    private boolean isInUse() {
+        return (state != ConnectionState.IDLE || sendBuffer.pendingBytes() > 0) && channel.isOpen();
     }
 
     private void closeIfTooSlow(long nowNanos) {

@@ -89,11 +89,18 @@ final class HttpListener {
         return context.connections();
     }
 
-    /** Closes connections that have exceeded a time limit, and accepts new ones. Runs on the event loop. */
-    void tick() {
+    CachedClock clock() {
+        return context.clock();
+    }
+
+    /**
+     * Closes connections that have exceeded a time limit, and accepts new ones. Runs on the event loop.
+     *
+     * @return whether a connection needs fast ticks
+     */
+    boolean tick() {
         channel.resumeAccepting();
-        context.clock().refresh();
-        context.connections().checkTimeouts(context.clock().nanos());
+        return context.connections().checkTimeouts(context.clock().nanos());
     }
 
     /** Takes the spare descriptors. Runs on the event loop. */

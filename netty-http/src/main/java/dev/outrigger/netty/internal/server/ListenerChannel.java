@@ -182,6 +182,7 @@ public final class ListenerChannel {
             if (acceptedChannels.spares.release() || registry.closeAnIdleOne()) {
                 ctx.channel().config().setAutoRead(true);
             }
+            registry.requestFastTick();
         }
     }
 }

@@ -52,6 +52,7 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void sendResponse() {
+        context.clock().refreshIfOld();
         String requestId = context.requestIds().next();
         EncodedResponse encoded = EncodedResponse.of(problem.toResponse(requestId));
         SendBuffer sendBuffer = new SendBuffer(channel, context.clock());

@@ -12,7 +12,6 @@ import dev.outrigger.netty.internal.http1.RequestHead;
 import dev.outrigger.netty.internal.http1.RequestParser;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,25 +31,19 @@ public final class SidecarServer {
 
     private static final Log LOG = Log.of("outrigger.sidecar");
 
-    private static final long TICK_MILLIS = 250;
-    private static final long HEALTH_TICK_MILLIS = 500;
-
     /** How long {@link #close} waits for each step on the event loop, which may be blocked. */
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final EventLoopHolder eventLoopHolder;
     private final EventLoop eventLoop;
     private final List<HttpListener> listeners;
-    private final Runnable healthTick;
+    private final Ticker ticker;
 
-    /** Used on the event loop only. */
-    private final List<ScheduledFuture<?>> periodicTasks = new ArrayList<>();
-
-    private SidecarServer(EventLoopHolder eventLoopHolder, List<HttpListener> listeners, Runnable healthTick) {
+    private SidecarServer(EventLoopHolder eventLoopHolder, List<HttpListener> listeners, LongPredicate healthTick) {
         this.eventLoopHolder = eventLoopHolder;
         this.eventLoop = eventLoopHolder.eventLoop();
         this.listeners = listeners;
-        this.healthTick = healthTick;
+        this.ticker = new Ticker(eventLoop, listeners.get(0).clock(), List.of(step -> tick(), healthTick));
     }
 
     /**
@@ -57,10 +51,11 @@ public final class SidecarServer {
      *
      * @param listenerConfigs the first one has an IP address
      * @param first the channel for the first one
-     * @param healthTick runs on the event loop twice per second; must not block
+     * @param healthTick a task of the {@link Ticker}; must not block
      * @throws SidecarStartException if one of the addresses cannot be bound; then none is
      */
-    public static SidecarServer bind(List<ListenerConfig> listenerConfigs, ListenerChannel first, Runnable healthTick) {
+    public static SidecarServer bind(
+            List<ListenerConfig> listenerConfigs, ListenerChannel first, LongPredicate healthTick) {
         List<HttpListener> listeners = new ArrayList<>();
         EventLoopHolder eventLoopHolder = first.eventLoopHolder();
         EventLoop eventLoop = eventLoopHolder.eventLoop();
@@ -101,28 +96,18 @@ public final class SidecarServer {
                 SendBuffer.class);
     }
 
-    /** Starts the periodic tasks, or starts them again. Netty may lose one if it has no memory to put it into its queue. */
     private void startPeriodicTasks() {
-        stopPeriodicTasks();
-        periodicTasks.add(repeat(eventLoop, TICK_MILLIS, this::tick));
-        periodicTasks.add(repeat(eventLoop, HEALTH_TICK_MILLIS, healthTick));
+        connections().forEach(registry -> registry.setTicker(ticker));
+        ticker.start();
     }
 
-    private void tick() {
-        listeners.forEach(HttpListener::tick);
-    }
-
-    private void stopPeriodicTasks() {
-        periodicTasks.forEach(task -> task.cancel(false));
-        periodicTasks.clear();
-    }
-
-    /**
-     * Repeats a task until it is cancelled. The delay is fixed, so that after a pause of the JVM the task runs once, and not for each
-     * missed interval.
-     */
-    static ScheduledFuture<?> repeat(EventLoop eventLoop, long delayMillis, Runnable task) {
-        return eventLoop.scheduleWithFixedDelay(new GuardedTask(task), delayMillis, delayMillis, TimeUnit.MILLISECONDS);
+    /** Returns whether a listener needs fast ticks. */
+    private boolean tick() {
+        boolean fast = false;
+        for (HttpListener listener : listeners) {
+            fast |= listener.tick();
+        }
+        return fast;
     }
 
     /** Takes the spare descriptors of all listeners, and waits for that: the host may use up the others right after the start. */
@@ -161,7 +146,7 @@ public final class SidecarServer {
         awaitBusyConnections(timeout);
         listeners.forEach(HttpListener::stopAccepting);
         boolean closed = runOnEventLoop(CLOSE_TIMEOUT, () -> {
-            stopPeriodicTasks();
+            ticker.stop();
             listeners.forEach(HttpListener::closeConnections);
         });
         if (!closed && !eventLoop.isShuttingDown()) {

@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The threads of one lane. They start with the first request, and end after 10 s without one.
+ * The threads of one lane. They start with the first request, and end after 90 s without one, so that they last from one scrape to the next.
  *
  * <p>New requests are rejected if too many are waiting. Tasks of accepted requests are always accepted, so that the number of
  * waiting tasks is limited by the number of connections.
  */
 public final class WorkerPool implements LaneExecutor {
 
-    private static final long KEEP_ALIVE_SECONDS = 10;
+    private static final long KEEP_ALIVE_SECONDS = 90;
 
     private final ThreadPoolExecutor executor;
     private final int maxQueued;

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** A server with the routes of a test. Its wall clock is fixed, and the test advances its monotonic clock. */
@@ -64,11 +65,12 @@ public final class TestServer implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 256;
 
     private final AtomicLong nanos = new AtomicLong();
+    private final AtomicReference<Instant> now = new AtomicReference<>(NOW);
     private final AtomicBoolean closed = new AtomicBoolean();
     private final WorkerPools workerPools = new WorkerPools();
     private final ConnectionRegistry connections;
     private final ClientTable clients;
-    private final CachedClock clock = new CachedClock(nanos::get, InstantSource.fixed(NOW));
+    private final CachedClock clock = new CachedClock(nanos::get, now::get);
     private final EventLoopHolder eventLoopHolder;
     private final SidecarServer server;
 
@@ -98,7 +100,7 @@ public final class TestServer implements AutoCloseable {
         this.server = SidecarServer.bind(
                 List.of(new ListenerConfig(new BindAddress.Tcp(address), context, tls)),
                 ListenerChannel.openTcp(eventLoopHolder),
-                () -> {});
+                step -> false);
     }
 
     public static TestServer withRoutes(Route... routes) {
@@ -188,6 +190,18 @@ public final class TestServer implements AutoCloseable {
         awaitTick();
         nanos.addAndGet(duration.toNanos());
         awaitTick();
+    }
+
+    void advanceBothClocksWithoutTick(Duration duration) {
+        now.updateAndGet(time -> time.plus(duration));
+        nanos.addAndGet(duration.toNanos());
+    }
+
+    boolean needsFastTicks() {
+        return eventLoop()
+                .submit(() -> connections.checkTimeouts(clock.nanos()))
+                .awaitUninterruptibly()
+                .getNow();
     }
 
     /** Waits until the server has read all input, and has checked its time limits afterwards. */
