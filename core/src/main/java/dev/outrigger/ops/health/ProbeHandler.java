@@ -22,7 +22,7 @@ record ProbeHandler(Probe probe, ProbeResponseCache responseCache, LongPolls lon
 
     @Override
     public Response handle(Request request) {
-        ProbeResponses responses = responseCache.latest();
+        ProbeResponses responses = responseCache.latestForProbe();
         ProbeQuery query = ProbeQuery.of(request, probe.listsShards());
         Optional<Duration> wait = requestedWait(request);
         // OPTIONS asks for the methods of the path, not for its verdict. A verdict over selected checks has no ETag.

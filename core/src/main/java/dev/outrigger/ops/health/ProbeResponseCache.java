@@ -34,6 +34,9 @@ final class ProbeResponseCache {
     private final AtomicReference<ProbeResponses> latest;
     private volatile Runnable onChange = () -> {};
 
+    /** Whether a probe has come since the last report. */
+    private volatile boolean probed = true;
+
     /** The responses for a dead monitor. */
     private volatile @Nullable ProbeResponses dead;
 
@@ -77,6 +80,14 @@ final class ProbeResponseCache {
         return requireNonNull(latest.get());
     }
 
+    /** Returns the latest responses, and has those of the next report encoded in advance. */
+    ProbeResponses latestForProbe() {
+        if (!probed) {
+            probed = true;
+        }
+        return latest();
+    }
+
     /** Returns the latest report with the present uptime and ages. That of a stalled monitor stays as it was. */
     HealthReport currentReport() {
         HealthReport report = latest().report();
@@ -85,14 +96,14 @@ final class ProbeResponseCache {
 
     /**
      * Returns responses whose uptime and ages are less than a second old. The monitor publishes only changes, so this encodes them
-     * again, at most about once a second. Called on the event loop.
+     * again, about once a second, and after a report that was not encoded. Called on the event loop.
      */
     @SuppressWarnings("ReferenceEquality") // Each publication has its own responses.
     ProbeResponses withCurrentTimes(ProbeResponses published, DetailLevel detailLevel) {
         Aged known = aged[detailLevel.ordinal()];
         ProbeResponses responses = known != null && known.published() == published ? known.responses() : published;
         long age = monitor.uptimeNanos() - responses.report().uptime().toNanos();
-        if (age < MAX_AGE_NANOS || published.report().monitor() != MonitorState.RUNNING) {
+        if ((age < MAX_AGE_NANOS && responses.encoded()) || published.report().monitor() != MonitorState.RUNNING) {
             return responses;
         }
         try {
@@ -156,9 +167,11 @@ final class ProbeResponseCache {
     private void onReport(HealthReport report) {
         replace(previous -> {
             boolean sameHeartbeat = report.heartbeat() == previous.report().heartbeat();
-            return previous.next(
-                    sameHeartbeat ? report.withMonitor(previous.report().monitor()) : report, healthJson);
+            HealthReport next =
+                    sameHeartbeat ? report.withMonitor(previous.report().monitor()) : report;
+            return probed ? previous.next(next, healthJson) : previous.nextOnRequest(next, healthJson);
         });
+        probed = false;
     }
 
     private void replace(UnaryOperator<ProbeResponses> change) {

@@ -11,6 +11,8 @@ import java.util.List;
  * All responses to probes without parameters, encoded once for one report. Immutable. The response of {@code
  * /health/quick} is reused from the previous report if it has not changed, so that the transport does not encode it
  * again.
+ *
+ * @param encoded false if the responses with the full report are those of an earlier report with the same verdicts
  */
 record ProbeResponses(
         HealthReport report,
@@ -18,7 +20,8 @@ record ProbeResponses(
         ReportResponses summary,
         ReportResponses full,
         CompleteResponse quick,
-        CompleteResponse startup) {
+        CompleteResponse startup,
+        boolean encoded) {
 
     /** The tags of the current verdicts. */
     record ETags(VerdictETag health, VerdictETag ready, VerdictETag quick, VerdictETag startup) {}
@@ -31,7 +34,8 @@ record ProbeResponses(
                 ReportResponses.of(report, healthJson, DetailLevel.FULL, tags),
                 quick,
                 Response.json(report.started() ? 200 : 503, healthJson.startup(report))
-                        .withHeader("ETag", tags.startup().headerValue()));
+                        .withHeader("ETag", tags.startup().headerValue()),
+                true);
     }
 
     static ProbeResponses first(HealthReport report, HealthJson healthJson) {
@@ -55,6 +59,21 @@ record ProbeResponses(
     }
 
     /**
+     * Returns the responses for a new report as {@link #next} does, but encodes nothing if the node is ready and no verdict has changed.
+     * Then only responses that show checks are outdated, and {@link #at(Duration, DetailLevel, HealthJson)} encodes them on request.
+     */
+    ProbeResponses nextOnRequest(HealthReport newReport, HealthJson healthJson) {
+        boolean same = !newReport.checks().isEmpty()
+                && report.isReady()
+                && newReport.isReady()
+                && report.takesTraffic() == newReport.takesTraffic()
+                && healthVerdict(report).equals(healthVerdict(newReport));
+        return same
+                ? new ProbeResponses(newReport, etags, summary, full, quick, startup, false)
+                : next(newReport, healthJson);
+    }
+
+    /**
      * Returns these responses for a monitor that has stopped, without encoding anything.
      *
      * @param dead the responses for a dead monitor
@@ -68,16 +87,17 @@ record ProbeResponses(
                 health.summary.withReady(dead.summary.ready()),
                 health.full.withReady(dead.full.ready()),
                 dead.quick,
-                startup);
+                startup,
+                encoded);
     }
 
     /** Returns these responses with the same verdicts at a later uptime. Only those of one detail level are encoded again. */
     ProbeResponses at(Duration uptime, DetailLevel detailLevel, HealthJson healthJson) {
         HealthReport later = report.at(uptime);
-        ReportResponses encoded = ReportResponses.of(later, healthJson, detailLevel, etags);
+        ReportResponses responses = ReportResponses.of(later, healthJson, detailLevel, etags);
         return detailLevel == DetailLevel.FULL
-                ? new ProbeResponses(later, etags, summary, encoded, quick, startup)
-                : new ProbeResponses(later, etags, encoded, full, quick, startup);
+                ? new ProbeResponses(later, etags, summary, responses, quick, startup, true)
+                : new ProbeResponses(later, etags, responses, full, quick, startup, true);
     }
 
     ReportResponses at(DetailLevel detailLevel) {

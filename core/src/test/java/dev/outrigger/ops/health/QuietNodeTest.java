@@ -12,7 +12,9 @@ import dev.outrigger.health.internal.ManualClock;
 import dev.outrigger.http.Response;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.ops.ManualScheduler;
+import java.math.BigInteger;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Nothing changes and nobody asks. The event loop ticks as seldom as the routes allow, and the monitor runs only then. */
@@ -100,6 +102,34 @@ class QuietNodeTest {
         assertThat(client.send(FakeRequest.get("/ready")))
                 .as("encoded once")
                 .isSameAs(client.send(FakeRequest.get("/ready")));
+    }
+
+    @Test
+    void resultsThatChangeNoVerdictAreEncodedOnlyForAProbe() {
+        AtomicInteger encodings = new AtomicInteger();
+        AtomicInteger calls = new AtomicInteger();
+        BigInteger counted = new BigInteger("1") {
+            @Override
+            public String toString() {
+                encodings.incrementAndGet();
+                return super.toString();
+            }
+        };
+        client = new ProbeClient(HealthMonitor.builder()
+                .check(
+                        "disk",
+                        CheckOptions.readiness().interval(SLOW_TICK),
+                        () -> HealthResult.healthy()
+                                .withDetail("counted", counted)
+                                .withDetail("call", calls.incrementAndGet())));
+        run(Duration.ofSeconds(10), true);
+        encodings.set(0);
+
+        run(Duration.ofMinutes(1), true);
+
+        assertThat(encodings).hasValue(0);
+        assertThat(client.get("/ready")).startsWith("200 ").contains("\"call\":35}");
+        assertThat(client.get("/health")).contains("\"call\":35}");
     }
 
     @Test
