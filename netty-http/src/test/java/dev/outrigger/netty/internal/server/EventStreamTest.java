@@ -277,6 +277,7 @@ final class EventStreamTest {
             assertThat(client.read("10000\r\n\r\n".length() + 64 * 1024))
                     .startsWith("10000\r\n")
                     .endsWith("\n\n\r\n");
+            server.awaitTick(); // The client may read the bytes before the server counts them as sent.
             feed.send(ServerSentEvent.of("more"));
             assertThat(client.readUntil("\n\n\r\n")).isEqualTo(chunk("data: more\n\n"));
         }
