@@ -41,7 +41,7 @@
     <!-- A node that a test starts in a process of its own prints its port. -->
     <module name="SuppressionSingleFilter">
         <property name="id" value="noStandardStreams"/>
-        <property name="files" value="[/\\]FewDescriptorsTest\.java"/>
+        <property name="files" value="[/\\](FewDescriptors|UnreadOutput)Test\.java"/>
     </module>
     <module name="SuppressionSingleFilter">
         <property name="checks" value="MissingJavadoc|JavadocMethod"/>
