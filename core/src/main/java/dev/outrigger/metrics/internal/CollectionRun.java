@@ -25,21 +25,22 @@ public final class CollectionRun {
 
     private final List<SourceRun<?>> sources = new ArrayList<>();
 
-    CollectionRun(List<SourceCalls<?>> calls, NameFilter filter, LongSupplier nanoTime) {
-        calls.forEach(each -> sources.add(new SourceRun<>(each, filter, nanoTime)));
+    /** @param budget how long the collection may take */
+    CollectionRun(List<SourceCalls<?>> calls, NameFilter filter, Duration budget, LongSupplier nanoTime) {
+        calls.forEach(each -> sources.add(new SourceRun<>(each, each.running(), filter, budget.toNanos(), nanoTime)));
     }
 
-    /** Collects on this thread, without a time limit. */
-    static List<Outcome> runHere(List<SourceCalls<?>> calls) {
-        CollectionRun run = new CollectionRun(calls, NameFilter.everything(), System::nanoTime);
+    /** Collects on this thread, without a time limit, and whatever other threads do. */
+    static Outcome runHere(SourceCalls<?> calls) {
+        SourceRun<?> run = new SourceRun<>(calls, new RunningCalls(), NameFilter.everything(), 0, System::nanoTime);
         run.work();
-        return run.end();
+        return run.outcome();
     }
 
     /** Collects on new threads, which end with their last call. Only a wrapped source of MBeans needs that. */
-    static List<Outcome> runWithin(List<SourceCalls<?>> calls, Duration timeout) throws InterruptedException {
+    static Outcome runWithin(SourceCalls<?> calls, Duration timeout) throws InterruptedException {
         long endNanos = System.nanoTime() + timeout.toNanos();
-        CollectionRun run = new CollectionRun(calls, NameFilter.everything(), System::nanoTime);
+        CollectionRun run = new CollectionRun(List.of(calls), NameFilter.everything(), timeout, System::nanoTime);
         CountDownLatch finished = new CountDownLatch(1);
         Executor workers = work -> {
             Runnable task = () -> {
@@ -55,12 +56,14 @@ public final class CollectionRun {
         try {
             workers.execute(run::work);
             while (!finished.await(TICK.toNanos(), TimeUnit.NANOSECONDS) && System.nanoTime() - endNanos < 0) {
-                run.tick(workers, endNanos);
+                run.tick(workers);
             }
+            run.stop();
+            return run.outcomes().get(0);
         } finally {
             run.stop();
+            run.release();
         }
-        return run.end();
     }
 
     /** Works on each source that has no thread yet. */
@@ -76,19 +79,18 @@ public final class CollectionRun {
      * Adds threads where calls wait for others.
      *
      * @param workers starts a task at once
-     * @param endNanos when the collection ends at the latest
      */
-    public void tick(Executor workers, long endNanos) {
+    public void tick(Executor workers) {
         for (SourceRun<?> source : sources) {
-            if (source.needsWorker(STALL_NANOS, endNanos)) {
+            if (source.needsWorker(STALL_NANOS)) {
                 workers.execute(source::work);
             }
         }
     }
 
     /** Also makes the calls that another scraper needs. */
-    public void select(NameFilter filter) {
-        sources.forEach(source -> source.select(filter));
+    public void select(NameFilter filter, Duration budget) {
+        sources.forEach(source -> source.select(filter, budget.toNanos()));
     }
 
     /** Returns whether waiting cannot bring more values. */
@@ -119,13 +121,8 @@ public final class CollectionRun {
         sources.forEach(SourceRun::stop);
     }
 
-    /** Ends the collection, and returns what has been read. */
-    List<Outcome> end() {
-        stop();
-        try {
-            return outcomes();
-        } finally {
-            sources.forEach(SourceRun::release);
-        }
+    /** Lets go of the values, after {@link #stop()}. */
+    public void release() {
+        sources.forEach(SourceRun::release);
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal;
 
+import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ public final class FamilyCalls extends SourceCalls<MetricFamily> {
 
     @Override
     List<MetricFamily> families(List<MetricFamily> values) {
-        return values;
+        return RecordedFamily.joinItems(values);
     }
 
     private record ListCall(MetricsSource source) implements HostCall<MetricFamily> {
@@ -109,17 +110,26 @@ public final class FamilyCalls extends SourceCalls<MetricFamily> {
         public Result<MetricFamily> run() {
             List<ItemCall> calls = new ArrayList<>();
             items.forEachItem(
-                    (labels, item) -> calls.add(new ItemCall(whole, whole.name() + labels, whole.key + labels, item)));
+                    (labels, item) -> calls.add(new ItemCall(whole, labels, item)));
             return Result.continuedBy(calls);
         }
     }
 
-    private record ItemCall(FamilyCall whole, String name, String key, ItemSamples<?> item)
-            implements HostCall<MetricFamily> {
+    private record ItemCall(FamilyCall whole, Labels labels, ItemSamples<?> item) implements HostCall<MetricFamily> {
+
+        @Override
+        public String name() {
+            return whole.name() + labels;
+        }
+
+        @Override
+        public Object key() {
+            return List.of(whole.key, labels);
+        }
 
         @Override
         public Object kind() {
-            return whole.key + "{";
+            return whole.key;
         }
 
         @Override

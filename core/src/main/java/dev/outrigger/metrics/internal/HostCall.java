@@ -42,9 +42,14 @@ public interface HostCall<T> {
         return name();
     }
 
-    /** Returns what it has in common with calls that probably wait for the same lock. Only a few calls of one kind run at a time. */
+    /** Returns what it has in common with calls that probably wait for the same lock. */
     default Object kind() {
         return key();
+    }
+
+    /** Returns how many calls of its kind may run at a time. Few, so that many MBeans or gauges behind one lock leave threads for the others. */
+    default int maxOfKind() {
+        return 8;
     }
 
     /** Returns whether a scraper with this filter may need the value. */

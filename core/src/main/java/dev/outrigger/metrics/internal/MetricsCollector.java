@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal;
 
+import java.time.Duration;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.SampleSuffix;
@@ -54,22 +55,17 @@ public final class MetricsCollector {
 
     /** Collects on this thread, without a time limit. */
     public MetricsSnapshot collect() {
-        return snapshot(CollectionRun.runHere(calls));
+        return snapshot(calls.stream().map(CollectionRun::runHere).toList());
     }
 
     /** Returns a collection that the caller gives threads and ticks. */
-    public CollectionRun begin(NameFilter filter, LongSupplier nanoTime) {
-        return new CollectionRun(calls, filter, nanoTime);
+    public CollectionRun begin(NameFilter filter, Duration budget, LongSupplier nanoTime) {
+        return new CollectionRun(calls, filter, budget, nanoTime);
     }
 
     /** Returns what a collection has read so far. */
     public MetricsSnapshot soFar(CollectionRun run) {
         return snapshot(run.outcomes());
-    }
-
-    /** Ends a collection, and returns what it has read. */
-    public MetricsSnapshot end(CollectionRun run) {
-        return snapshot(run.end());
     }
 
     private MetricsSnapshot snapshot(List<Outcome> outcomes) {

@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal;
 
+import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.metrics.BucketBounds;
@@ -66,6 +67,45 @@ final class RecordedFamily implements StoredFamily {
         return failure == null
                 ? List.of(recorded)
                 : List.of(recorded, new FailedFamily(family.name().base(), failure));
+    }
+
+    /** Joins the items of a family that were recorded one by one. Much faster than to merge them, which compares their labels. */
+    @SuppressWarnings("ReferenceEquality") // The items of one collected family share its metadata.
+    static List<MetricFamily> joinItems(List<MetricFamily> families) {
+        List<MetricFamily> joined = new ArrayList<>(families.size());
+        int end;
+        for (int start = 0; start < families.size(); start = end) {
+            end = start + 1;
+            if (!(families.get(start) instanceof RecordedFamily first)) {
+                joined.add(families.get(start));
+                continue;
+            }
+            while (end < families.size()
+                    && (families.get(end) instanceof FailedFamily
+                            || (families.get(end) instanceof RecordedFamily next && next.metadata == first.metadata))) {
+                end++;
+            }
+            if (end == start + 1) {
+                joined.add(first);
+            } else {
+                join(first.metadata, families.subList(start, end), joined);
+            }
+        }
+        return joined;
+    }
+
+    private static void join(CollectedFamily metadata, List<MetricFamily> parts, List<MetricFamily> joined) {
+        Recorder all = new Recorder(parts.size());
+        for (MetricFamily part : parts) {
+            if (part instanceof RecordedFamily recorded) {
+                for (int i = 0; i < recorded.size; i++) {
+                    all.add(recorded.samples[i], recorded.values[i]);
+                }
+            } else {
+                joined.add(part);
+            }
+        }
+        joined.add(new RecordedFamily(metadata, all));
     }
 
     private static IllegalStateException tooMany() {

@@ -28,9 +28,14 @@ public final class RegistryCalls extends SourceCalls<MetricFamily> {
     /** More parts, since each step of the search for a collector that hangs costs time and a thread. */
     private static final int PARTS_IF_HUNG = 16;
 
+    /** Leaves threads for the rest of the registry: a collector that hangs takes one for each of its families. */
+    private static final int MAX_SEARCHING = RunningCalls.MAX_OF_SOURCE - 20;
+
     private final Registry registry;
     private final List<SampleSuffix> suffixes;
-    private final Set<Part> isolated = ConcurrentHashMap.newKeySet();
+
+    /** The families of calls that have failed, until a call with them succeeds. */
+    private final Set<Part> suspects = ConcurrentHashMap.newKeySet();
 
     /** @param suffixes of the names of samples, if the registry passes these to the filter too */
     public RegistryCalls(Registry registry, List<SampleSuffix> suffixes) {
@@ -61,7 +66,7 @@ public final class RegistryCalls extends SourceCalls<MetricFamily> {
         return registry.collectors().orElseGet(() -> {
             List<HostCall<MetricFamily>> calls = new ArrayList<>();
             Set<String> excluded = new HashSet<>();
-            for (Part part : isolated) {
+            for (Part part : suspects) {
                 calls.add(new PartsCall(List.of(part)));
                 excluded.addAll(part.names);
             }
@@ -97,7 +102,8 @@ public final class RegistryCalls extends SourceCalls<MetricFamily> {
     }
 
     private HostCall.Result<MetricFamily> divide(List<Part> parts, boolean hangs) {
-        int count = Math.min(parts.size(), hangs ? PARTS_IF_HUNG : PARTS_IF_THROWN);
+        int most = hangs ? PARTS_IF_HUNG : PARTS_IF_THROWN;
+        int count = parts.size() < 2 * most ? parts.size() : most; // Spares a last step for a few pairs.
         List<PartsCall> calls = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             calls.add(new PartsCall(
@@ -109,7 +115,7 @@ public final class RegistryCalls extends SourceCalls<MetricFamily> {
     /** The names that one family uses. */
     private record Part(String base, Set<String> names) {}
 
-    /** Collects everything that is not isolated: normally the whole registry. */
+    /** Collects everything that is no suspect: normally the whole registry. */
     private final class RestCall implements HostCall<MetricFamily> {
 
         private final Set<String> excluded;
@@ -130,8 +136,9 @@ public final class RegistryCalls extends SourceCalls<MetricFamily> {
 
         @Override
         public Result<MetricFamily> run() {
-            return Result.of(
-                    excluded.isEmpty() ? registry.collect() : registry.collect(name -> !excluded.contains(name)));
+            List<MetricFamily> families = excluded.isEmpty() ? registry.collect() : registry.collect(name -> !excluded.contains(name));
+            suspects.removeIf(part -> !excluded.contains(part.base));
+            return Result.of(families);
         }
 
         @Override
@@ -170,21 +177,30 @@ public final class RegistryCalls extends SourceCalls<MetricFamily> {
         }
 
         @Override
+        public Object kind() {
+            return PartsCall.class;
+        }
+
+        @Override
+        public int maxOfKind() {
+            return MAX_SEARCHING;
+        }
+
+        @Override
         public Result<MetricFamily> run() {
             Set<String> wanted = new HashSet<>();
             parts.forEach(part -> wanted.addAll(part.names));
             if (parts.size() == 1) {
-                isolated.add(parts.get(0));
+                suspects.add(parts.get(0));
             }
             List<MetricFamily> families = registry.collect(wanted::contains);
-            if (parts.size() == 1) {
-                isolated.remove(parts.get(0));
-            }
+            parts.forEach(suspects::remove);
             return Result.of(families);
         }
 
         @Override
         public Optional<HostCall<MetricFamily>> fallback(boolean hangs) {
+            suspects.addAll(parts);
             return parts.size() == 1
                     ? Optional.empty()
                     : Optional.of(HostCall.of(name(), this, () -> divide(parts, hangs)));

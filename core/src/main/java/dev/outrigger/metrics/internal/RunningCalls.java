@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningCalls {
 
-    /** So that many MBeans or gauges behind one lock leave threads for the others. */
-    static final int MAX_OF_KIND = 8;
-
     static final int MAX_OF_SOURCE = 100;
 
     private final Map<Object, Running> byKey = new HashMap<>();
     private final Map<Object, Integer> byKind = new HashMap<>();
 
+    /** How long the latest call took that was thought to hang, but returned in time. */
+    long slowAnswerNanos;
+
     /** Records that the current thread makes a call. */
-    Running add(Object key, Object kind) {
-        Running running = new Running(key, kind);
+    Running add(Object key, Object kind, long nowNanos) {
+        Running running = new Running(key, kind, nowNanos);
         byKey.put(key, running);
         byKind.merge(kind, 1, Integer::sum);
         return running;
@@ -42,8 +42,8 @@ final class RunningCalls {
         return byKey.size() >= MAX_OF_SOURCE;
     }
 
-    boolean isFull(Object kind) {
-        return byKind.getOrDefault(kind, 0) >= MAX_OF_KIND;
+    boolean isFull(Object kind, int max) {
+        return byKind.getOrDefault(kind, 0) >= max;
     }
 
     /** A call that has not returned. */
@@ -51,12 +51,23 @@ final class RunningCalls {
 
         final Object key;
         final Object kind;
+        final long startNanos;
+
+        /** The duration of the longest collection that has ended without it. */
+        long awaitedNanos;
+
         private final Thread thread = Thread.currentThread();
         private @Nullable Throwable timeout;
 
-        private Running(Object key, Object kind) {
+        private Running(Object key, Object kind, long startNanos) {
             this.key = key;
             this.kind = kind;
+            this.startNanos = startNanos;
+        }
+
+        /** Returns whether it is useless to wait for it in a collection of this length. */
+        boolean isOverdue(long budgetNanos, long nowNanos) {
+            return Math.max(awaitedNanos, nowNanos - startNanos) >= budgetNanos;
         }
 
         /** Returns an exception with the stack of the call. Takes the stack once, since that stops the JVM for a moment. For any thread. */

@@ -21,12 +21,12 @@ public abstract class SourceCalls<T> {
 
     /** Makes all calls on this thread, for a host that wraps the source. */
     public final List<MetricFamily> collectHere() {
-        return CollectionRun.runHere(List.of(this)).get(0).families();
+        return CollectionRun.runHere(this).families();
     }
 
     /** Makes the calls on threads of their own, for a host that wraps the source. */
     public final List<MetricFamily> collectWithin(Duration timeout) throws InterruptedException {
-        return CollectionRun.runWithin(List.of(this), timeout).get(0).families();
+        return CollectionRun.runWithin(this, timeout).families();
     }
 
     final RunningCalls running() {

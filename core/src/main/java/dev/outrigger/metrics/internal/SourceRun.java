@@ -25,30 +25,38 @@ final class SourceRun<T> {
     private final SourceCalls<T> calls;
     private final RunningCalls running;
     private final LongSupplier nanoTime;
-    private final List<Node<T>> roots;
-    private final Deque<Node<T>> queue = new ArrayDeque<>();
+    private final List<CallNode<T>> roots;
+    private final Deque<CallNode<T>> queue = new ArrayDeque<>();
 
     /** The calls of this collection that have not returned. */
-    private final List<Node<T>> active = new ArrayList<>();
+    private final List<CallNode<T>> active = new ArrayList<>();
+
+    /** Calls that another collection is making, and that are made again when they return. */
+    private final List<CallNode<T>> blocked = new ArrayList<>();
 
     /** Calls that wait until another one of their kind returns. */
-    private final Map<Object, Deque<Node<T>>> deferred = new HashMap<>();
+    private final Map<Object, Deque<CallNode<T>>> deferred = new HashMap<>();
 
     /** Calls whose values no scraper has asked for. */
-    private final List<Node<T>> unselected = new ArrayList<>();
+    private final List<CallNode<T>> unselected = new ArrayList<>();
 
+    private final long startNanos;
     private NameFilter filter;
+    private long budgetNanos;
     private boolean claimed;
     private boolean workerExpected;
     private boolean stopped;
     private long latestStartNanos;
 
-    SourceRun(SourceCalls<T> calls, NameFilter filter, LongSupplier nanoTime) {
+    /** @param budgetNanos how long the collection may take */
+    SourceRun(SourceCalls<T> calls, RunningCalls running, NameFilter filter, long budgetNanos, LongSupplier nanoTime) {
         this.calls = calls;
-        this.running = calls.running();
+        this.running = running;
         this.filter = filter;
+        this.budgetNanos = budgetNanos;
         this.nanoTime = nanoTime;
-        this.latestStartNanos = nanoTime.getAsLong();
+        this.startNanos = nanoTime.getAsLong();
+        this.latestStartNanos = startNanos;
         this.roots = enqueue(calls.first(), null);
     }
 
@@ -71,7 +79,7 @@ final class SourceRun<T> {
 
     /** Makes calls on this thread until none is left. */
     void work() {
-        for (Node<T> node = start(); node != null; node = start()) {
+        for (CallNode<T> node = start(); node != null; node = start()) {
             HostCall.Result<T> result = null;
             try {
                 result = node.call.run();
@@ -84,8 +92,9 @@ final class SourceRun<T> {
     }
 
     /** Also makes the calls that another scraper needs. */
-    void select(NameFilter other) {
+    void select(NameFilter other, long otherBudgetNanos) {
         synchronized (running) {
+            budgetNanos = Math.max(budgetNanos, otherBudgetNanos);
             filter = filter.or(other);
             queue.addAll(unselected);
             unselected.clear();
@@ -98,14 +107,11 @@ final class SourceRun<T> {
      * @param stallNanos after this time, a call no longer holds up the next ones
      * @return whether the caller must start a thread that {@linkplain #work() works}
      */
-    boolean needsWorker(long stallNanos, long endNanos) {
+    boolean needsWorker(long stallNanos) {
         synchronized (running) {
             long now = nanoTime.getAsLong();
-            for (Node<T> node : active) {
-                if (now - node.startNanos >= endNanos - now) {
-                    fallBack(node, true);
-                }
-            }
+            active.forEach(node -> fallBackIfLate(node, now));
+            blocked.removeIf(node -> resume(node, now));
             boolean needed = (!claimed || now - latestStartNanos >= stallNanos) && !workerExpected && hasWork();
             claimed |= needed;
             workerExpected |= needed;
@@ -116,7 +122,9 @@ final class SourceRun<T> {
     /** Returns whether waiting cannot bring more values. */
     boolean isFinished() {
         synchronized (running) {
-            return active.isEmpty() && !hasWork();
+            return !hasWork()
+                    && active.stream().allMatch(CallNode::isObsolete)
+                    && blocked.stream().allMatch(CallNode::isObsolete);
         }
     }
 
@@ -124,6 +132,9 @@ final class SourceRun<T> {
     void stop() {
         synchronized (running) {
             stopped = true;
+            long elapsed = nanoTime.getAsLong() - startNanos;
+            active.forEach(node -> node.giveUpAfter(elapsed));
+            blocked.forEach(node -> node.giveUpAfter(elapsed));
         }
     }
 
@@ -144,8 +155,9 @@ final class SourceRun<T> {
     /** Lets go of the values: a call that never returns would keep them for ever. */
     void release() {
         synchronized (running) {
-            roots.forEach(Node::release);
+            roots.forEach(CallNode::release);
             queue.clear();
+            blocked.clear();
             deferred.clear();
             unselected.clear();
         }
@@ -155,21 +167,21 @@ final class SourceRun<T> {
         return !stopped && !queue.isEmpty() && !running.isFull();
     }
 
-    private List<Node<T>> enqueue(List<? extends HostCall<T>> next, @Nullable Node<T> replaces) {
-        List<Node<T>> nodes = new ArrayList<>(next.size());
+    private List<CallNode<T>> enqueue(List<? extends HostCall<T>> next, @Nullable CallNode<T> replaces) {
+        List<CallNode<T>> nodes = new ArrayList<>(next.size());
         for (HostCall<T> call : next) {
-            nodes.add(new Node<>(call, replaces));
+            nodes.add(new CallNode<>(call, replaces));
         }
         queue.addAll(nodes);
         return nodes;
     }
 
     /** Returns the next call that may be made now. */
-    private @Nullable Node<T> start() {
+    private @Nullable CallNode<T> start() {
         synchronized (running) {
             workerExpected = false;
             while (hasWork()) {
-                Node<T> node = queue.remove();
+                CallNode<T> node = queue.remove();
                 if (!node.isObsolete() && tryStart(node)) {
                     return node;
                 }
@@ -178,7 +190,7 @@ final class SourceRun<T> {
         }
     }
 
-    private boolean tryStart(Node<T> node) {
+    private boolean tryStart(CallNode<T> node) {
         node.selected = node.call.isSelectedBy(filter);
         if (!node.selected) {
             unselected.add(node);
@@ -186,23 +198,44 @@ final class SourceRun<T> {
         }
         Object key = node.call.key();
         Object kind = node.call.kind();
-        node.running = running.get(key);
-        if (node.running != null) {
-            fallBack(node, true);
-            return false;
-        }
-        if (running.isFull(kind)) {
-            deferred.computeIfAbsent(kind, any -> new ArrayDeque<>()).add(node);
-            return false;
-        }
-        active.add(node); // First: if memory is short, the call must not count as running for ever.
-        node.running = running.add(key, kind);
         node.startNanos = nanoTime.getAsLong();
-        latestStartNanos = node.startNanos;
+        node.running = running.get(key);
+        if (node.running != null && node.running.isOverdue(budgetNanos, node.startNanos)) {
+            fallBack(node, true);
+        } else if (node.running != null) {
+            blocked.add(node);
+        } else if (running.isFull(kind, node.call.maxOfKind())) {
+            deferred.computeIfAbsent(kind, any -> new ArrayDeque<>()).add(node);
+        } else {
+            active.add(node); // First: if memory is short, the call must not count as running for ever.
+            node.running = running.add(key, kind, node.startNanos);
+            latestStartNanos = node.startNanos;
+            return true;
+        }
+        return false;
+    }
+
+    /** Queues a blocked call again, if the other collection's call has returned or is overdue. */
+    private boolean resume(CallNode<T> node, long now) {
+        Running other = running.get(node.call.key());
+        if (other != null && !other.isOverdue(budgetNanos, now)) {
+            fallBackIfLate(node, now);
+            return false;
+        }
+        node.running = null;
+        queue.add(node);
         return true;
     }
 
-    private void end(Node<T> node, HostCall.@Nullable Result<T> result) {
+    /** A host that is only slow is spared the fallback from its second collection on. */
+    private void fallBackIfLate(CallNode<T> node, long now) {
+        long waited = now - node.startNanos;
+        if (waited >= startNanos + budgetNanos - now && waited > running.slowAnswerNanos * 5 / 4) {
+            fallBack(node, true);
+        }
+    }
+
+    private void end(CallNode<T> node, HostCall.@Nullable Result<T> result) {
         synchronized (running) {
             Running ended = node.running;
             node.running = null;
@@ -214,26 +247,29 @@ final class SourceRun<T> {
             if (stopped) {
                 return;
             }
-            Deque<Node<T>> waiting = deferred.remove(ended.kind);
+            Deque<CallNode<T>> waiting = deferred.remove(ended.kind);
             if (waiting != null) {
                 queue.addAll(waiting);
             }
             if (result == null) {
                 fallBack(node, false);
             } else {
+                if (!node.next.isEmpty()) {
+                    running.slowAnswerNanos = nanoTime.getAsLong() - node.startNanos;
+                }
                 node.next = enqueue(result.next(), node.replaces);
                 node.values = result.values();
             }
         }
     }
 
-    private void fallBack(Node<T> node, boolean hangs) {
+    private void fallBack(CallNode<T> node, boolean hangs) {
         if (node.next.isEmpty()) {
             node.call.fallback(hangs).ifPresent(call -> node.next = enqueue(List.of(call), node));
         }
     }
 
-    private void gather(Node<T> node, List<T> values, List<Supplier<FailedFamily>> lost) {
+    private void gather(CallNode<T> node, List<T> values, List<Supplier<FailedFamily>> lost) {
         if (node.values != null) {
             values.addAll(node.values);
         } else if (node.next.isEmpty() && node.selected) {
@@ -244,7 +280,7 @@ final class SourceRun<T> {
         node.next.forEach(next -> gather(next, values, lost));
     }
 
-    private Supplier<Throwable> causeOf(Node<T> node) {
+    private Supplier<Throwable> causeOf(CallNode<T> node) {
         if (node.running != null) {
             return node.running::timeout;
         }
@@ -252,53 +288,11 @@ final class SourceRun<T> {
         if (failure != null) {
             return () -> failure;
         }
-        String reason = running.isFull() || running.isFull(node.call.kind())
+        String reason = running.isFull() || running.isFull(node.call.kind(), node.call.maxOfKind())
                 ? "not called, since too many similar calls have not returned; the log has their stacks"
                 : "not called, since the calls before it took the whole timeout of the scrape;"
                         + " serve fewer metrics, or raise scrape_timeout";
         return () -> new NotCalledException(reason);
-    }
-
-    /** A call and what came of it. */
-    private static final class Node<T> {
-
-        final HostCall<T> call;
-
-        /** The call in whose fallback this one is. */
-        final @Nullable Node<T> replaces;
-
-        /** The calls that follow from the result; without a result, the fallback. */
-        List<Node<T>> next = List.of();
-
-        /** This call while it runs, or the one with its key from an earlier collection. */
-        @Nullable
-        Running running;
-
-        @Nullable
-        List<T> values;
-
-        /** Read only after {@link #running} is null again. */
-        @Nullable
-        Throwable failure;
-
-        boolean selected = true;
-        long startNanos;
-
-        Node(HostCall<T> call, @Nullable Node<T> replaces) {
-            this.call = call;
-            this.replaces = replaces;
-        }
-
-        /** Returns whether this is the fallback of a call that has returned after all. */
-        boolean isObsolete() {
-            return replaces != null && (replaces.values != null || replaces.isObsolete());
-        }
-
-        void release() {
-            next.forEach(Node::release);
-            next = List.of();
-            values = null;
-        }
     }
 
     /** Has no stack, which would not show the cause. */

@@ -120,7 +120,7 @@ public final class MetricsRoute implements Handler {
         }
     }
 
-    /** Responds with 503. No metric of the host can cause this: the collection has ended by now. */
+    /** Responds with 503. The wait for the host has ended by now. */
     private void timeOut(CompletableFuture<Response> response) {
         if (response.completeExceptionally(TOO_SLOW.asException()) && !late) {
             late = true;

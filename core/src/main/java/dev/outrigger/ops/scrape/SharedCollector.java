@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares one collection between all scrapes that arrive while it runs. It ends when everything is read, or when it has run for as long as the most
- * patient of them waits. A scrape that cannot wait so long gets what has been read until then.
+ * Shares one collection between all scrapes that arrive while it runs. When it has run for as long as a scrape waits, that scrape gets what has
+ * been read, so no value is older than its timeout. The collection ends when everything is read, or when no scrape waits any more.
  *
  * <p>Safe for use by any thread. A waiting scrape does not block a thread.
  */
@@ -47,38 +46,23 @@ final class SharedCollector {
      * @throws RejectedExecutionException if a new collection is needed and the lane is closed
      */
     CompletableFuture<MetricsSnapshot> collect(NameFilter filter, Duration wait) {
-        Waiter waiter = new Waiter(new CompletableFuture<>(), nanoTime.getAsLong() + wait.toNanos());
-        Shared joined;
+        Waiter waiter = new Waiter(new CompletableFuture<>(), wait.toNanos());
+        Shared started;
         synchronized (this) {
-            joined = current;
-            // The time is compared here too, since the ticks of a collection stop if there is no memory for one.
-            if (joined != null && !isPast(joined.endNanos)) {
-                joined.run.select(filter);
-                joined.add(waiter, wait);
+            if (current != null && current.age() < Math.min(waiter.waitNanos, current.longestWait)) {
+                current.run.select(filter, wait);
+                current.add(waiter);
                 return waiter.snapshot;
             }
-            joined = new Shared(collector.begin(filter, nanoTime));
-            joined.add(waiter, wait);
-            current = joined;
+            started = new Shared(collector.begin(filter, wait, nanoTime));
+            started.add(waiter);
+            current = started;
         }
-        joined.start();
+        started.start();
         return waiter.snapshot;
     }
 
-    private boolean isPast(long nanos) {
-        return nanoTime.getAsLong() - nanos >= 0;
-    }
-
-    private static void complete(List<Waiter> waiters, Supplier<MetricsSnapshot> snapshot) {
-        try {
-            MetricsSnapshot collected = snapshot.get();
-            waiters.forEach(waiter -> waiter.snapshot.complete(collected));
-        } catch (Throwable e) { // Without this, the scrapes would wait until their timeout.
-            waiters.forEach(waiter -> waiter.snapshot.completeExceptionally(e));
-        }
-    }
-
-    private record Waiter(CompletableFuture<MetricsSnapshot> snapshot, long deadlineNanos) {}
+    private record Waiter(CompletableFuture<MetricsSnapshot> snapshot, long waitNanos) {}
 
     /** One collection and its scrapes. */
     private final class Shared {
@@ -86,9 +70,12 @@ final class SharedCollector {
         private final CollectionRun run;
         private final long startNanos = nanoTime.getAsLong();
         private final List<Waiter> waiters = new ArrayList<>();
-        private long endNanos = startNanos;
+        private long longestWait;
         private @Nullable Timer nextTick;
         private boolean ended;
+
+        /** The number of snapshots that are still to be made, the last one included. */
+        private int readers = 1;
 
         /** Whether the first thread still calls the host, and whether the lane has got another one in its place. */
         private boolean firstWorks = true;
@@ -99,9 +86,13 @@ final class SharedCollector {
             this.run = run;
         }
 
-        void add(Waiter waiter, Duration wait) {
+        long age() {
+            return nanoTime.getAsLong() - startNanos;
+        }
+
+        void add(Waiter waiter) {
             waiters.add(waiter);
-            endNanos = startNanos + Math.max(endNanos - startNanos, wait.toNanos());
+            longestWait = Math.max(longestWait, waiter.waitNanos);
         }
 
         void start() {
@@ -144,7 +135,24 @@ final class SharedCollector {
         private void endIfFinished() {
             List<Waiter> all = takeAll(false);
             if (all != null) {
-                complete(all, () -> collector.end(run));
+                complete(all);
+            }
+        }
+
+        private void complete(List<Waiter> scrapes) {
+            try {
+                if (!scrapes.isEmpty()) {
+                    MetricsSnapshot collected = collector.soFar(run);
+                    scrapes.forEach(scrape -> scrape.snapshot.complete(collected));
+                }
+            } catch (Throwable e) { // Without this, the scrapes would wait until their timeout.
+                scrapes.forEach(scrape -> scrape.snapshot.completeExceptionally(e));
+            } finally {
+                synchronized (SharedCollector.this) {
+                    if (--readers == 0) {
+                        run.release();
+                    }
+                }
             }
         }
 
@@ -179,31 +187,36 @@ final class SharedCollector {
         /** Runs on the event loop, which never waits for the host. */
         private void tick() {
             scheduleTick();
-            long end;
-            List<Waiter> due;
-            synchronized (SharedCollector.this) {
-                if (firstWorks && !firstReplaced) {
-                    firstReplaced = true;
-                    lane.addSpareThread();
+            try {
+                synchronized (SharedCollector.this) {
+                    if (ended) {
+                        return;
+                    }
+                    if (firstWorks && !firstReplaced) {
+                        firstReplaced = true;
+                        lane.addSpareThread();
+                    }
+                    respondToDue();
                 }
-                end = endNanos;
-                waiters.removeIf(waiter -> waiter.snapshot.isDone());
-                due = waiters.stream()
-                        .filter(waiter -> isPast(waiter.deadlineNanos) && !isPast(endNanos))
-                        .toList();
-                waiters.removeAll(due);
+                run.tick(this::startWorker);
+            } catch (RejectedExecutionException e) {
+                takeAll(true); // The sidecar is closed, but the event loop of the host goes on.
             }
-            List<Waiter> all = takeAll(isPast(end));
+        }
+
+        private void respondToDue() {
+            long age = age();
+            waiters.removeIf(waiter -> waiter.snapshot.isDone());
+            List<Waiter> due =
+                    waiters.stream().filter(waiter -> age >= waiter.waitNanos).toList();
+            List<Waiter> all = takeAll(due.size() == waiters.size());
             if (all != null) {
-                List<Waiter> everyone = new ArrayList<>(due);
-                everyone.addAll(all);
-                lane.execute(() -> complete(everyone, () -> collector.end(run)));
-                return;
+                lane.execute(() -> complete(all));
+            } else if (!due.isEmpty()) {
+                waiters.removeAll(due);
+                readers++;
+                lane.execute(() -> complete(due));
             }
-            if (!due.isEmpty()) {
-                lane.execute(() -> complete(due, () -> collector.soFar(run)));
-            }
-            run.tick(this::startWorker, end);
         }
     }
 }

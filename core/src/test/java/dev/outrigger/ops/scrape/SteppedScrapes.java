@@ -1,5 +1,6 @@
 package dev.outrigger.ops.scrape;
 
+import java.util.concurrent.RejectedExecutionException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.health.internal.ManualClock;
@@ -34,6 +35,7 @@ final class SteppedScrapes implements LaneExecutor {
     final ManualClock clock = new ManualClock();
     final ManualScheduler timer = new ManualScheduler(clock);
     int spareThreads;
+    boolean closed;
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final List<Sleeper> sleepers = new ArrayList<>();
@@ -73,6 +75,10 @@ final class SteppedScrapes implements LaneExecutor {
 
     CompletableFuture<Response> send(FakeScrapeRequest request) throws Exception {
         return ((AsyncResponse) route.handler().handle(request)).stage().toCompletableFuture();
+    }
+
+    void sendAndDisconnect() throws Exception {
+        ((AsyncResponse) route.handler().handle(FakeScrapeRequest.get())).onDisconnect().run();
     }
 
     String scrape() throws Exception {
@@ -128,6 +134,9 @@ final class SteppedScrapes implements LaneExecutor {
 
     @Override
     public void execute(Runnable task) {
+        if (closed) {
+throw new RejectedExecutionException();
+}
         tasks.add(task);
     }
 

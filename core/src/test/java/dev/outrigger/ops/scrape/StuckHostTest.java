@@ -1,5 +1,11 @@
 package dev.outrigger.ops.scrape;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CyclicBarrier;
+import java.util.stream.IntStream;
+import io.prometheus.client.GaugeMetricFamily;
+import io.prometheus.client.Collector;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -145,6 +151,93 @@ class StuckHostTest {
     }
 
     @Test
+    void aPatientScraperDoesNotKeepOldValuesAliveForOthers() throws Exception {
+        AtomicInteger value = new AtomicInteger();
+        scrapes.serve(source(
+                "s", MetricFamily.gauge("n", "", value::incrementAndGet), MetricFamily.gauge("stuck", "", this::read)));
+        CompletableFuture<Response> patient = scrapes.send(withTimeout("120"));
+        scrapes.pass(ofSeconds(10));
+        assertThat(scrapes.scrape()).contains("\nn 2\n");
+        assertThat(timeOfAScrape()).isZero();
+        assertThat(scrapes.await(patient)).contains("\nn 1\n");
+    }
+
+    @Test
+    void aCallThatAHurriedScraperLeftBehindIsWaitedFor() throws Exception {
+        scrapes.serve(slow("slow", ofSeconds(1)));
+        assertThat(scrapes.await(scrapes.send(withTimeout("0.5")))).doesNotContain("\nslow 1\n");
+        assertThat(scrapes.scrape()).contains("\nslow 1\n");
+    }
+
+    @Test
+    void aHurriedScraperGetsItsValuesIfTheCollectionEndsJustThen() throws Exception {
+        scrapes.serve(FINE, source("s", MetricFamily.gauge("stuck", "", this::read)));
+        scrapes.send(FakeScrapeRequest.get());
+        CompletableFuture<Response> hurried = scrapes.send(withTimeout("2"));
+        scrapes.pass(ofMillis(1_475));
+        scrapes.clock.advance(ofMillis(25));
+        scrapes.timer.runDue();
+        unlock();
+        assertThat(scrapes.await(hurried)).contains("\nfine 1\n", "\nstuck 1\n");
+    }
+
+    @Test
+    void aCollectionEndsWhenItsScrapersHaveGone() throws Exception {
+        scrapes.serve(source("s", MetricFamily.gauge("stuck", "", this::read)));
+        scrapes.sendAndDisconnect();
+        scrapes.pass(ofMillis(25));
+        assertThat(scrapes.timer.timers()).isZero();
+    }
+
+    @Test
+    void aCollectionEndsQuietlyWhenTheLaneIsClosed() throws Exception {
+        scrapes.serve(source("s", MetricFamily.gauge("stuck", "", this::read)));
+        scrapes.send(FakeScrapeRequest.get());
+        scrapes.pass(ofMillis(25));
+        scrapes.closed = true;
+        scrapes.pass(ofSeconds(10));
+        assertThat(scrapes.timer.timers()).isZero();
+    }
+
+    @Test
+    void twoThreadsCanCollectARegistryAtOnce() throws Exception {
+        PrometheusRegistry registry = new PrometheusRegistry();
+        PrometheusSource source = PrometheusSource.of(registry);
+        CyclicBarrier both = new CyclicBarrier(2);
+        registry.register(nameless("met", () -> assertDoesNotThrow(() -> both.await(60, TimeUnit.SECONDS))));
+        CompletableFuture<List<MetricFamily>> other = CompletableFuture.supplyAsync(source::collect);
+        assertThat(source.collect()).extracting(MetricFamily::name).containsExactly("met");
+        assertThat(other.get()).extracting(MetricFamily::name).containsExactly("met");
+    }
+
+    @Tag("newest")
+    @Test
+    void aCollectorWithManyFamiliesThatHangsLeavesThreadsForTheRestOfItsRegistry() throws Exception {
+        CollectorRegistry registry = new CollectorRegistry(true);
+        for (int i = 0; i < 170; i++) {
+            Gauge.build("g" + i, "G.").register(registry).set(2);
+        }
+        locked.set(false);
+        registry.register(new Collector() {
+            @Override
+            public List<MetricFamilySamples> collect() {
+                double value = read();
+                return IntStream.range(0, 150)
+                        .<MetricFamilySamples>mapToObj(i -> new GaugeMetricFamily("m" + i, "M.", value))
+                        .toList();
+            }
+        });
+        locked.set(true);
+        scrapes.serve(SimpleclientSource.of(registry));
+        for (int i = 0; i < 4; i++) {
+            // The search does not reach all neighbours in the two sixteenths that the collector shares with others.
+            assertThat(scrapes.scrape().lines().filter(line -> line.matches("g\\w+ 2")))
+                    .hasSizeGreaterThanOrEqualTo(170 - 30);
+            assertThat(scrapes.blockedThreads()).isEqualTo(1 + 80);
+        }
+    }
+
+    @Test
     void aFamilyIsReadOnlyIfAScraperAsksForIt() throws Exception {
         locked.set(false);
         scrapes.serve(source("s", MetricFamily.gauge("costly", "", this::read)), slow("slow", ofSeconds(1)));
@@ -252,9 +345,16 @@ class StuckHostTest {
     @Test
     void aRegistryThatIsOnlySlowIsServedWhole() throws Exception {
         PrometheusRegistry registry = new PrometheusRegistry();
-        registry.register(nameless("slow", () -> scrapes.sleep(ofSeconds(7))));
+        registry.register(nameless("slow", () -> {
+calls.incrementAndGet();
+return scrapes.sleep(ofSeconds(7));
+}));
         scrapes.serve(PrometheusSource.of(registry));
+        assertThat(timeOfAScrape()).isEqualTo(ofSeconds(7));
+        scrapes.pass(ofSeconds(8));
+        calls.set(0);
         assertThat(scrapes.scrape()).containsOnlyOnce("\nslow 1\n").contains(errors("prometheus", 0));
+        assertThat(calls).hasValue(1);
     }
 
     @Test
