@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.Lane;
@@ -59,6 +61,29 @@ final class LifecycleTest {
             assertThat(SidecarClient.statusCode(sidecar, "/startup")).isEqualTo(200);
             assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
         }
+    }
+
+    @Test
+    void idleThreadsOfChecksAndLanesAreGoneAfterClose() {
+        List<Thread> threads = new CopyOnWriteArrayList<>();
+        OpsSidecarBuilder builder = builder().check("disk", CheckOptions.readiness(), () -> {
+            threads.add(Thread.currentThread());
+            return HealthResult.healthy();
+        });
+        for (Lane lane : Lane.values()) {
+            builder.route(Route.get("/" + lane).access(Access.PROBE).lane(lane).handledBy(request -> {
+                threads.add(Thread.currentThread());
+                return Response.text(200, "ok");
+            }));
+        }
+        try (OpsSidecar sidecar = builder.start()) {
+            await().until(() -> SidecarClient.statusCode(sidecar, "/ready") == 200);
+            for (Lane lane : Lane.values()) {
+                assertThat(SidecarClient.statusCode(sidecar, "/" + lane)).isEqualTo(200);
+            }
+            assertThat(threads).hasSizeGreaterThan(Lane.values().length).allMatch(Thread::isAlive);
+        }
+        assertThat(threads).noneMatch(Thread::isAlive);
     }
 
     @Test

@@ -85,11 +85,16 @@ public final class DetailSanitizer {
             return source.longValue();
         }
         if (source instanceof BigInteger big && big.bitLength() < MAX_DIGITS * 3) {
-            return big;
+            return plain(big);
         }
         if (source instanceof BigDecimal big && big.precision() <= MAX_DIGITS) {
-            return big;
+            return new BigDecimal(plain(big.unscaledValue()), big.scale());
         }
         return source.doubleValue();
+    }
+
+    /** The methods of a subclass are code of the host, which must not run when the report is encoded. */
+    private static BigInteger plain(BigInteger number) {
+        return new BigInteger(number.toByteArray());
     }
 }

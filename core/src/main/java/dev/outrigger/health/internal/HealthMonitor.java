@@ -39,9 +39,6 @@ public final class HealthMonitor implements AutoCloseable {
 
     private static final long MAX_WAIT = TimeUnit.MINUTES.toNanos(1);
 
-    /** After a longer time without a heartbeat the monitor may count as stalled, which only a new report ends. */
-    private static final long MAX_SILENCE = TimeUnit.SECONDS.toNanos(4);
-
     /** The longest wait between two ticks while calls run. JVM pauses are measured with this precision. */
     private static final long MAX_WAIT_DURING_CALLS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -78,8 +75,8 @@ public final class HealthMonitor implements AutoCloseable {
     /** Guarded by the lock. */
     private boolean closed;
 
-    /** Whether the latest attempt to publish has failed, for lack of memory for example. Guarded by the lock. */
-    private boolean unpublished;
+    /** Whether a report was requested, or the latest attempt to publish has failed. Cleared under the lock. */
+    private volatile boolean unpublished;
 
     /** Elapsed time. Written once, under the lock. */
     private long startedAt;
@@ -164,6 +161,11 @@ public final class HealthMonitor implements AutoCloseable {
         thread.wake();
     }
 
+    /** Has the monitor publish a report when it next wakes up, unless another thread does so before. Takes no lock. */
+    public void requestReport() {
+        unpublished = true;
+    }
+
     /** Returns the last 64 status changes, oldest first. */
     public List<Transition> transitions() {
         return transitions.latest();
@@ -182,7 +184,9 @@ public final class HealthMonitor implements AutoCloseable {
      */
     public void addListener(Consumer<HealthReport> listener) {
         synchronized (lock) {
-            unpublished |= !publisher.add(listener, report);
+            if (!publisher.add(listener, report)) {
+                requestReport();
+            }
         }
     }
 
@@ -260,11 +264,11 @@ public final class HealthMonitor implements AutoCloseable {
                 return MAX_WAIT;
             }
             long now = clock.activeNanos();
-            long silence = nanosSinceHeartbeat();
-            if (advance(now) || silence > MAX_SILENCE || isReportOutdated()) {
+            long wokenAt = clock.elapsedNanos();
+            if (advance(now) || isReportOutdated()) {
                 changes = publish(report.heartbeat() + 1);
             }
-            heartbeatAt += silence;
+            heartbeatAt = wokenAt;
             starts = startDueCalls(now);
             wait = untilNextEvent(now);
             wakeAt = clock.elapsedNanos() + wait;

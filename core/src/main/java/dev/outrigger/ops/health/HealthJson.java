@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Writes the JSON documents of a report, except for the list of shards. */
-record HealthJson(String nodeId) {
+/** Writes the JSON documents of a report, except for the list of shards. Not final, so that tests can count the calls and let them fail. */
+class HealthJson {
 
     /** The schema of {@code /health}. */
     static final JsonSchema HEALTH = JsonSchema.object()
@@ -47,6 +47,16 @@ record HealthJson(String nodeId) {
     /** The schema of {@code /startup}. */
     static final JsonSchema STARTUP =
             withProgress(JsonSchema.object(), "started", "starting").named("Startup");
+
+    private final String nodeId;
+
+    HealthJson(String nodeId) {
+        this.nodeId = nodeId;
+    }
+
+    String nodeId() {
+        return nodeId;
+    }
 
     private static JsonSchema withProgress(JsonSchema object, String good, String bad) {
         JsonSchema progress = JsonSchema.object()

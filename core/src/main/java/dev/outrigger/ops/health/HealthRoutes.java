@@ -61,9 +61,9 @@ public final class HealthRoutes {
     private MonitorState monitorState = MonitorState.RUNNING;
 
     private HealthRoutes(
-            String nodeId, HealthMonitor monitor, Executor lane, EventLoopScheduler loop, LongSupplier nanoTime) {
-        this.nodeId = nodeId;
-        this.healthJson = new HealthJson(nodeId);
+            HealthJson json, HealthMonitor monitor, Executor lane, EventLoopScheduler loop, LongSupplier nanoTime) {
+        this.nodeId = json.nodeId();
+        this.healthJson = json;
         this.responseCache = new ProbeResponseCache(monitor, healthJson);
         this.longPolls = new LongPolls(responseCache, loop);
         ShardProvider provider = monitor.shardProvider().orElseGet(() -> ShardProvider.of(0, List::of));
@@ -80,7 +80,12 @@ public final class HealthRoutes {
      */
     public static HealthRoutes of(
             String nodeId, HealthMonitor monitor, Executor opsLane, EventLoopScheduler loop, LongSupplier nanoTime) {
-        HealthRoutes routes = new HealthRoutes(nodeId, monitor, opsLane, loop, nanoTime);
+        return of(new HealthJson(nodeId), monitor, opsLane, loop, nanoTime);
+    }
+
+    static HealthRoutes of(
+            HealthJson json, HealthMonitor monitor, Executor opsLane, EventLoopScheduler loop, LongSupplier nanoTime) {
+        HealthRoutes routes = new HealthRoutes(json, monitor, opsLane, loop, nanoTime);
         routes.responseCache.subscribe(routes::onReport);
         return routes;
     }
@@ -146,7 +151,7 @@ public final class HealthRoutes {
      * Called by the event loop at least every two seconds. If the monitor has no heartbeat for 5 seconds, the node becomes not ready
      * with the reason {@code monitor_stalled}; after a minute it is no longer live.
      *
-     * @param runNanos how long the event loop has run since the last call, without pauses of the process
+     * @param runNanos how long the event loop has run since the last call; pauses of the process count as 2.25 seconds at most
      * @return whether the next call must follow within half a second
      */
     public boolean tick(long runNanos) {

@@ -18,10 +18,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProbeResponseCache {
 
-    /** After this time the monitor is asked for a heartbeat. Two more calls of {@link #tick} come before it counts as stalled. */
+    /** After this time the monitor is asked for a heartbeat. */
     private static final long ASK_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** So many ticks must find a request unanswered before the monitor counts as stalled. They always fit into its five seconds. */
+    private static final int UNANSWERED_TICKS = 3;
+
+    /** The same after a pause, in which the monitor could not answer: the late tick, and two seconds of fast ones. */
+    private static final int UNANSWERED_TICKS_AFTER_PAUSE = 9;
+
+    /** So long a time between two ticks shows a pause of the JVM. */
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2_250);
 
     /** Long enough that no busy machine is the cause, since the event loop works all that time. */
     private static final long DEAD_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -48,6 +57,12 @@ final class ProbeResponseCache {
 
     /** How long the event loop has run since the monitor last worked. Used on the event loop only. */
     private long silenceNanos;
+
+    /** The ticks since the monitor was asked for a heartbeat in vain. Used on the event loop only. */
+    private long unansweredTicks;
+
+    /** Whether the JVM was paused since the monitor last worked. Used on the event loop only. */
+    private boolean paused;
 
     /** By the ordinal of the detail level. Used on the event loop only. */
     private final @Nullable Aged[] aged = new Aged[DetailLevel.values().length];
@@ -96,14 +111,17 @@ final class ProbeResponseCache {
 
     /**
      * Returns responses whose uptime and ages are less than a second old. The monitor publishes only changes, so this encodes them
-     * again, about once a second, and after a report that was not encoded. Called on the event loop.
+     * again, about once a second, and after a report that was not encoded. Large ones are returned as they are, since the
+     * monitor renews them after each tick. Called on the event loop.
      */
     @SuppressWarnings("ReferenceEquality") // Each publication has its own responses.
     ProbeResponses withCurrentTimes(ProbeResponses published, DetailLevel detailLevel) {
+        if (published.large()) {
+            return published;
+        }
         Aged known = aged[detailLevel.ordinal()];
         ProbeResponses responses = known != null && known.published() == published ? known.responses() : published;
-        long age = monitor.uptimeNanos() - responses.report().uptime().toNanos();
-        if ((age < MAX_AGE_NANOS && responses.encoded()) || published.report().monitor() != MonitorState.RUNNING) {
+        if ((!isOld(responses) && responses.encoded()) || published.report().monitor() != MonitorState.RUNNING) {
             return responses;
         }
         try {
@@ -115,14 +133,19 @@ final class ProbeResponseCache {
         return responses;
     }
 
+    private boolean isOld(ProbeResponses responses) {
+        return monitor.uptimeNanos() - responses.report().uptime().toNanos() >= MAX_AGE_NANOS;
+    }
+
     /**
      * Watches the monitor. Called on the event loop.
      *
-     * @param runNanos how long the event loop has run since the last call, without pauses
+     * @param runNanos how long the event loop has run since the last call; pauses count as 2.25 seconds at most
      * @return whether the monitor was asked for a heartbeat in vain
      */
     boolean tick(long runNanos) {
-        HealthReport report = latest().report();
+        ProbeResponses responses = latest();
+        HealthReport report = responses.report();
         boolean asked = silenceNanos >= ASK_AFTER_NANOS;
         long heartbeat = monitor.lastHeartbeat();
         // A heartbeat does not count if the latest report could not be encoded.
@@ -132,7 +155,14 @@ final class ProbeResponseCache {
         lastHeartbeat = heartbeat;
         lastReported = report.heartbeat();
         silenceNanos = works ? Math.min(runNanos, monitor.nanosSinceHeartbeat()) : silenceNanos + runNanos;
-        if (silenceNanos >= ASK_AFTER_NANOS) {
+        unansweredTicks = asked && !works ? unansweredTicks + 1 : 0;
+        paused = !works && (paused || runNanos >= PAUSE_NANOS);
+        // Only a new report ends a stall, or renews the times in large responses.
+        boolean recovered = works && report.monitor() != MonitorState.RUNNING;
+        if (recovered || (responses.large() && isOld(responses))) {
+            monitor.requestReport();
+        }
+        if (recovered || silenceNanos >= ASK_AFTER_NANOS) {
             monitor.requestHeartbeat();
         }
         MonitorState state = monitorState();
@@ -144,6 +174,9 @@ final class ProbeResponseCache {
     }
 
     private MonitorState monitorState() {
+        if (unansweredTicks < (paused ? UNANSWERED_TICKS_AFTER_PAUSE : UNANSWERED_TICKS)) {
+            return MonitorState.RUNNING;
+        }
         if (silenceNanos >= DEAD_NANOS) {
             return MonitorState.DEAD;
         }
@@ -151,11 +184,15 @@ final class ProbeResponseCache {
     }
 
     private ProbeResponses withStoppedMonitor(ProbeResponses previous, MonitorState state) {
+        ProbeResponses prepared = dead;
+        if (previous.large() && prepared != null) {
+            return previous.withStoppedMonitor(state, prepared);
+        }
         try {
-            return previous.next(previous.report().withMonitor(state), healthJson);
+            Duration uptime = Duration.ofNanos(monitor.uptimeNanos());
+            return previous.next(previous.report().at(uptime).withMonitor(state), healthJson);
         } catch (RuntimeException | Error e) {
             // There may be no memory, which may also be why the monitor has stopped.
-            ProbeResponses prepared = dead;
             if (prepared == null) {
                 throw e;
             }

@@ -13,6 +13,7 @@ import java.util.List;
  * again.
  *
  * @param encoded false if the responses with the full report are those of an earlier report with the same verdicts
+ * @param large whether the report is too large to be encoded on the event loop
  */
 record ProbeResponses(
         HealthReport report,
@@ -21,7 +22,8 @@ record ProbeResponses(
         ReportResponses full,
         CompleteResponse quick,
         CompleteResponse startup,
-        boolean encoded) {
+        boolean encoded,
+        boolean large) {
 
     /** The tags of the current verdicts. */
     record ETags(VerdictETag health, VerdictETag ready, VerdictETag quick, VerdictETag startup) {}
@@ -35,7 +37,8 @@ record ProbeResponses(
                 quick,
                 Response.json(report.started() ? 200 : 503, healthJson.startup(report))
                         .withHeader("ETag", tags.startup().headerValue()),
-                true);
+                true,
+                ReportSize.isLarge(report));
     }
 
     static ProbeResponses first(HealthReport report, HealthJson healthJson) {
@@ -59,7 +62,7 @@ record ProbeResponses(
     }
 
     /**
-     * Returns the responses for a new report as {@link #next} does, but encodes nothing if the node is ready and no verdict has changed.
+     * Returns the responses for a new report as {@link #next} does, but encodes nothing if the node is ready, no verdict has changed and the report is small.
      * Then only responses that show checks are outdated, and {@link #at(Duration, DetailLevel, HealthJson)} encodes them on request.
      */
     ProbeResponses nextOnRequest(HealthReport newReport, HealthJson healthJson) {
@@ -67,9 +70,10 @@ record ProbeResponses(
                 && report.isReady()
                 && newReport.isReady()
                 && report.takesTraffic() == newReport.takesTraffic()
-                && healthVerdict(report).equals(healthVerdict(newReport));
+                && healthVerdict(report).equals(healthVerdict(newReport))
+                && !ReportSize.isLarge(newReport);
         return same
-                ? new ProbeResponses(newReport, etags, summary, full, quick, startup, false)
+                ? new ProbeResponses(newReport, etags, summary, full, quick, startup, false, false)
                 : next(newReport, healthJson);
     }
 
@@ -88,7 +92,8 @@ record ProbeResponses(
                 health.full.withReady(dead.full.ready()),
                 dead.quick,
                 startup,
-                encoded);
+                encoded,
+                large);
     }
 
     /** Returns these responses with the same verdicts at a later uptime. Only those of one detail level are encoded again. */
@@ -96,8 +101,8 @@ record ProbeResponses(
         HealthReport later = report.at(uptime);
         ReportResponses responses = ReportResponses.of(later, healthJson, detailLevel, etags);
         return detailLevel == DetailLevel.FULL
-                ? new ProbeResponses(later, etags, summary, responses, quick, startup, true)
-                : new ProbeResponses(later, etags, responses, full, quick, startup, true);
+                ? new ProbeResponses(later, etags, summary, responses, quick, startup, true, large)
+                : new ProbeResponses(later, etags, responses, full, quick, startup, true, large);
     }
 
     ReportResponses at(DetailLevel detailLevel) {

@@ -46,6 +46,7 @@ class JvmPauseTest {
         monitor.runDueChecks();
 
         monitor.clock.advance(LONG_PAUSE);
+        monitor.healthMonitor.requestReport();
         monitor.healthMonitor.tick();
 
         assertThat(monitor.check("engine").status()).isEqualTo(CheckStatus.HEALTHY);

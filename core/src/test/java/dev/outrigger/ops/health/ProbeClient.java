@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.health.internal.HealthMonitorBuilder;
+import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.ManualExecutor;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.http.AsyncResponse;
@@ -30,10 +31,20 @@ public final class ProbeClient {
     final HealthRoutes routes;
     private final RouteTable table;
 
+    /** Runs each time a report is encoded. */
+    Runnable onEncode = () -> {};
+
     ProbeClient(HealthMonitorBuilder builder) {
         monitor = new ManualMonitor(builder);
         loop = new ManualScheduler(monitor.clock);
-        routes = HealthRoutes.of("node0", monitor.healthMonitor, lane, loop, monitor.clock);
+        HealthJson json = new HealthJson("node0") {
+            @Override
+            byte[] health(HealthReport report, DetailLevel detailLevel) {
+                onEncode.run();
+                return super.health(report, detailLevel);
+            }
+        };
+        routes = HealthRoutes.of(json, monitor.healthMonitor, lane, loop, monitor.clock);
         table = RouteTable.of("", routes.routes());
         routes.warmUp();
         routes.tick(0);

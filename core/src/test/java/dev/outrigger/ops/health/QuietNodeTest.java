@@ -12,9 +12,11 @@ import dev.outrigger.health.internal.ManualClock;
 import dev.outrigger.http.Response;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.ops.ManualScheduler;
-import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** Nothing changes and nobody asks. The event loop ticks as seldom as the routes allow, and the monitor runs only then. */
@@ -75,6 +77,91 @@ class QuietNodeTest {
     }
 
     @Test
+    void aPauseRightAfterTheRequestForAHeartbeatIsNoStall() {
+        runUntilTheLatestRequestForAHeartbeat();
+
+        client.monitor.clock.advance(Duration.ofSeconds(10));
+        fast = client.routes.tick(SLOW_TICK.plus(STEP).toNanos());
+
+        run(Duration.ofMillis(1_750), false);
+        assertThat(client.statusCode("/ready")).isEqualTo(200);
+        run(STEP, false);
+        assertThat(client.statusCode("/ready")).isEqualTo(503);
+    }
+
+    @Test
+    void theLatestRequestForAHeartbeatStillFindsAStallAtTheFirstTickAfterFiveSeconds() {
+        runUntilTheLatestRequestForAHeartbeat();
+
+        run(Duration.ofMillis(2_250), false);
+        assertThat(client.statusCode("/ready")).isEqualTo(200);
+        run(STEP, false);
+        assertThat(client.statusCode("/ready")).isEqualTo(503);
+    }
+
+    /** The monitor has slept for 2.7 seconds then. */
+    private void runUntilTheLatestRequestForAHeartbeat() {
+        run(Duration.ofSeconds(10), true);
+        client.monitor.clock.advance(Duration.ofMillis(1_300));
+        client.monitor.runDueChecks();
+        client.monitor.clock.advance(Duration.ofMillis(700));
+        client.routes.tick(SLOW_TICK.toNanos());
+        run(SLOW_TICK, false);
+    }
+
+    @Test
+    void aStallThatBeginsWhileTheMonitorWorksEnds() {
+        AtomicReference<Runnable> once = new AtomicReference<>(() -> {});
+        client = new ProbeClient(HealthMonitor.builder().memberUp(() -> {
+            once.getAndSet(() -> {}).run();
+            return true;
+        }));
+        run(Duration.ofSeconds(10), true);
+        run(Duration.ofMillis(3_750), false);
+        once.set(() -> run(Duration.ofMillis(1_500), false));
+        client.monitor.runDueChecks();
+        assertThat(client.get("/ready")).contains("monitor_stalled");
+
+        run(STEP, true);
+
+        assertThat(client.statusCode("/ready")).isEqualTo(200);
+    }
+
+    @Test
+    void aStallKeepsTheUptimeAndTheAgesAndIsExplained() {
+        client = new ProbeClient(HealthMonitor.builder()
+                .check("disk", CheckOptions.liveness().interval(Duration.ofMinutes(1)), HealthResult::healthy));
+        client.monitor.runDueChecks();
+        run(Duration.ofSeconds(30), true);
+
+        run(Duration.ofSeconds(5), false);
+
+        assertThat(client.get("/health")).contains("\"uptime_seconds\":35,", "\"age_ms\":35000,");
+        assertThat(client.get("/ready")).contains("\"problems\":[{\"reason\":\"monitor_stalled\"");
+    }
+
+    @Test
+    void onlyTheMonitorEncodesALargeReport() {
+        List<String> lines = Collections.nCopies(100, "x".repeat(1_000));
+        AtomicReference<HealthResult> result = new AtomicReference<>(HealthResult.healthy());
+        client = new ProbeClient(HealthMonitor.builder()
+                .check("disk", CheckOptions.liveness().interval(Duration.ofMinutes(1)), result::get));
+        run(Duration.ofSeconds(10), true);
+        result.set(HealthResult.healthy().withDetail("lines", lines));
+        run(Duration.ofSeconds(80), true);
+        AtomicInteger encodings = new AtomicInteger();
+        client.onEncode = encodings::incrementAndGet;
+
+        run(Duration.ofSeconds(1), false);
+        assertThat(client.get("/ready").length()).isGreaterThan(100_000);
+        assertThat(client.get("/health")).contains("\"uptime_seconds\":90,");
+        run(Duration.ofSeconds(5), false);
+        assertThat(client.get("/ready")).startsWith("503 ").contains("monitor_stalled");
+
+        assertThat(encodings).hasValue(0);
+    }
+
+    @Test
     void aLongPollLearnsOfAStall() {
         run(Duration.ofSeconds(10), true);
         String etag = ProbeClient.header(client.send(FakeRequest.get("/ready")), "ETag")
@@ -108,22 +195,13 @@ class QuietNodeTest {
     void resultsThatChangeNoVerdictAreEncodedOnlyForAProbe() {
         AtomicInteger encodings = new AtomicInteger();
         AtomicInteger calls = new AtomicInteger();
-        BigInteger counted = new BigInteger("1") {
-            @Override
-            public String toString() {
-                encodings.incrementAndGet();
-                return super.toString();
-            }
-        };
         client = new ProbeClient(HealthMonitor.builder()
                 .check(
                         "disk",
                         CheckOptions.readiness().interval(SLOW_TICK),
-                        () -> HealthResult.healthy()
-                                .withDetail("counted", counted)
-                                .withDetail("call", calls.incrementAndGet())));
+                        () -> HealthResult.healthy().withDetail("call", calls.incrementAndGet())));
         run(Duration.ofSeconds(10), true);
-        encodings.set(0);
+        client.onEncode = encodings::incrementAndGet;
 
         run(Duration.ofMinutes(1), true);
 

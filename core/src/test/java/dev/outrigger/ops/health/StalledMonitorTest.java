@@ -9,9 +9,7 @@ import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.log.LogCapture;
-import java.math.BigInteger;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -63,25 +61,14 @@ class StalledMonitorTest {
     /** This is also why the monitor has stopped: it publishes nothing that cannot be encoded. */
     @Test
     void aNodeWithoutTheMemoryToEncodeItsReportGetsNoTrafficEither() {
-        AtomicBoolean memoryIsFull = new AtomicBoolean();
-        BigInteger detail = new BigInteger("1") {
-            @Override
-            public String toString() {
-                if (memoryIsFull.get()) {
-                    throw new OutOfMemoryError("on purpose");
-                }
-                return super.toString();
-            }
-        };
         ProbeClient node = new ProbeClient(HealthMonitor.builder()
-                .check(
-                        "engine",
-                        CheckOptions.liveness().interval(Duration.ofSeconds(1)),
-                        () -> HealthResult.healthy().withDetail("free", detail)));
+                .check("engine", CheckOptions.liveness().interval(Duration.ofSeconds(1)), HealthResult::healthy));
         node.monitor.runDueChecks();
         assertThat(node.get("/health/quick")).isEqualTo("200 OK");
 
-        memoryIsFull.set(true);
+        node.onEncode = () -> {
+            throw new OutOfMemoryError("on purpose");
+        };
         runWithMonitor(node, Duration.ofSeconds(7));
         assertThat(node.get("/health/quick")).isEqualTo("503 UNAVAILABLE");
         assertThat(node.get("/ready"))
@@ -93,7 +80,7 @@ class StalledMonitorTest {
         runWithMonitor(node, Duration.ofMinutes(1));
         assertThat(node.get("/livez")).startsWith("503 {\"ok\":false,\"status\":\"unhealthy\"");
 
-        memoryIsFull.set(false);
+        node.onEncode = () -> {};
         runWithMonitor(node, Duration.ofSeconds(1));
         assertThat(node.statusCode("/livez")).isEqualTo(200);
         assertThat(node.statusCode("/ready")).isEqualTo(200);

@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 
 /**
  * A clock that the event loop refreshes at each tick, and when input arrives after a quiet time. It is at most a quarter of a second behind
- * while a connection is in use, which is enough for time limits of seconds and for the {@code Date} header. While the JVM is paused the clock
- * does not advance, so that no client exceeds a time limit because of the pause. Confined to the event loop.
+ * while a connection is in use, which is enough for time limits of seconds and for the {@code Date} header. A pause of the JVM, however
+ * long, advances the clock by at most half a second while ticks are fast, and by 2.25 seconds otherwise. Confined to the event loop.
  */
 public final class CachedClock {
 
@@ -53,7 +53,7 @@ public final class CachedClock {
         }
     }
 
-    /** Returns how long the event loop had been running at the last refresh, in nanoseconds, without pauses. */
+    /** Returns how long the event loop had been running at the last refresh, in nanoseconds. A pause counts as one step at most. */
     long nanos() {
         return nanos;
     }

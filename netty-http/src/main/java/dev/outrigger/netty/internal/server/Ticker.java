@@ -27,7 +27,7 @@ final class Ticker {
     private long lastTickNanos;
 
     /**
-     * @param tasks each gets the nanoseconds since the last tick, without pauses, and returns whether it needs fast ticks
+     * @param tasks each gets the nanoseconds since the last tick, at most {@link #MAX_STEP_NANOS}, and returns whether it needs fast ticks
      */
     Ticker(EventLoop eventLoop, CachedClock clock, List<LongPredicate> tasks) {
         this.eventLoop = eventLoop;
@@ -66,8 +66,9 @@ final class Ticker {
 
     private void tick() {
         clock.refresh();
-        long step = clock.nanos() - lastTickNanos;
-        lastTickNanos += step;
+        // Requests refresh the clock too, so it may have counted several pauses.
+        long step = Math.min(clock.nanos() - lastTickNanos, MAX_STEP_NANOS);
+        lastTickNanos = clock.nanos();
         boolean fast = false;
         for (int i = 0; i < tasks.size(); i++) { // There may be no memory for an iterator.
             fast |= run(tasks.get(i), step);

@@ -16,6 +16,7 @@ final class TickerTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final List<Long> stepMillis = new ArrayList<>();
     private long nanos;
+    private final CachedClock clock = new CachedClock(() -> nanos, () -> Instant.EPOCH);
     private boolean needsFastTicks;
 
     @AfterEach
@@ -52,6 +53,21 @@ final class TickerTest {
     }
 
     @Test
+    void severalPausesWithRequestsBetweenThemCountAsOne() {
+        start(step -> false);
+        run(2_000);
+        stepMillis.clear();
+
+        for (int i = 0; i < 3; i++) {
+            nanos += TimeUnit.MILLISECONDS.toNanos(2_500);
+            clock.refreshIfOld();
+        }
+        pause(2_000);
+
+        assertThat(stepMillis).containsExactly(2_250L);
+    }
+
+    @Test
     void aTaskThatFailsRunsAgainAndStopsNoOther() {
         start(step -> {
             throw new OutOfMemoryError("test");
@@ -68,7 +84,6 @@ final class TickerTest {
             stepMillis.add(TimeUnit.NANOSECONDS.toMillis(step));
             return needsFastTicks;
         };
-        CachedClock clock = new CachedClock(() -> nanos, () -> Instant.EPOCH);
         Ticker ticker = new Ticker(channel.eventLoop(), clock, List.of(first, second));
         ticker.start();
         return ticker;
