@@ -98,7 +98,6 @@ final class ClusterModule {
                         .isPresent(),
                 config.nanoTime);
         LocalShards localShards = new LocalShards(shards, config.nanoTime);
-        monitor.startBackgroundCheck("cluster shards", LocalShards.OPTIONS, localShards);
         // While the cluster does not answer, the route cannot say that this node may go down. Nobody else should.
         SummaryRoute summary = SummaryRoute.of(
                 monitor,

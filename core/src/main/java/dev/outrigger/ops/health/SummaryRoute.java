@@ -39,6 +39,7 @@ public final class SummaryRoute implements Handler {
             .responses(304, "The caller knows the summary.")
             .error(503, "There is no recent one.");
 
+    private final HealthMonitor monitor;
     private final LocalShards shards;
     private final Supplier<Optional<Boolean>> shardsAllowRestart;
     private final LongSupplier nanoTime;
@@ -49,7 +50,12 @@ public final class SummaryRoute implements Handler {
     /** Written by one publishing thread after the other. */
     private volatile @Nullable Published latest;
 
-    private SummaryRoute(LocalShards shards, Supplier<Optional<Boolean>> shardsAllowRestart, LongSupplier nanoTime) {
+    private SummaryRoute(
+            HealthMonitor monitor,
+            LocalShards shards,
+            Supplier<Optional<Boolean>> shardsAllowRestart,
+            LongSupplier nanoTime) {
+        this.monitor = monitor;
         this.shards = shards;
         this.shardsAllowRestart = shardsAllowRestart;
         this.nanoTime = nanoTime;
@@ -58,7 +64,7 @@ public final class SummaryRoute implements Handler {
     private record Published(long number, MemberSummary summary, String etag, CompleteResponse response, long nanos) {}
 
     /**
-     * Returns the handler, and subscribes it to the reports of a monitor.
+     * Returns the handler, subscribes it to the reports of a monitor, and starts the check that reads the shards.
      *
      * @param shards the shards of this node
      * @param shardsAllowRestart whether this node can go down now without risk for a shard, if that is known; must not block
@@ -69,8 +75,15 @@ public final class SummaryRoute implements Handler {
             LocalShards shards,
             Supplier<Optional<Boolean>> shardsAllowRestart,
             LongSupplier nanoTime) {
-        SummaryRoute route = new SummaryRoute(shards, shardsAllowRestart, nanoTime);
+        SummaryRoute route = new SummaryRoute(monitor, shards, shardsAllowRestart, nanoTime);
         monitor.addListener(route::publish);
+        monitor.startBackgroundCheck("cluster shards", LocalShards.OPTIONS, () -> {
+            try {
+                return shards.check();
+            } finally {
+                monitor.requestReport(); // The summary is renewed only with a report, and a quiet node has none.
+            }
+        });
         return route;
     }
 
@@ -114,6 +127,7 @@ public final class SummaryRoute implements Handler {
     @Override
     public Response handle(Request request) {
         request.notes().periodic();
+        monitor.requestReport(); // The check of the shards may hang.
         Published current = latest;
         if (current == null || nanoTime.getAsLong() - current.nanos() > MAX_AGE_NANOS) {
             throw Problem.busy("The health of this member is not known now", 1).asException();

@@ -32,6 +32,15 @@ class SummaryRouteTest {
         assertThat(status()).isEqualTo(200);
     }
 
+    @Test
+    void aMemberOnWhichNothingChangesKeepsAnswering() {
+        for (int i = 0; i < 30; i++) {
+            monitor.clock.advance(Duration.ofSeconds(2));
+            monitor.runDueChecks();
+        }
+        assertThat(status()).isEqualTo(200);
+    }
+
     private int status() {
         return ((CompleteResponse) route.handle(FakeRequest.get("/cluster/summary"))).status();
     }
