@@ -48,10 +48,16 @@ public record Library(String name, Optional<String> found, String needed) {
             Class<?> type = Class.forName(className, false, Library.class.getClassLoader());
             String address = String.valueOf(type.getResource("/" + className.replace('.', '/') + ".class"));
             String jar = address.substring(0, Math.max(0, address.lastIndexOf("!/")));
-            if (!jar.substring(jar.lastIndexOf('/') + 1).contains(idOf(artifact))) {
+            String jarName = jar.substring(jar.lastIndexOf('/') + 1);
+            String title = String.valueOf(type.getPackage().getImplementationTitle());
+            // Old versions of netty-all have the classes of all parts of Netty.
+            if (artifact.startsWith("io.netty:") && jarName.contains("netty-all") && title.startsWith("Netty/")) {
+                return Optional.ofNullable(type.getPackage().getImplementationVersion());
+            }
+            if (!jarName.contains(idOf(artifact))) {
                 return Optional.empty();
             }
-            if (idOf(artifact).equals(type.getPackage().getImplementationTitle())) {
+            if (idOf(artifact).equals(title)) {
                 return Optional.ofNullable(type.getPackage().getImplementationVersion());
             }
             // A module has no manifest, and zstd-jni no file of Maven. Its module is com.github.luben.zstd_jni.

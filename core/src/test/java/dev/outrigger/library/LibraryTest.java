@@ -105,6 +105,13 @@ class LibraryTest {
         assertThat(slf4jIn(jar("node.jar", "node", OLD_POM, Logger.class))).isEqualTo(UNKNOWN);
     }
 
+    @ParameterizedTest
+    @CsvSource({"netty-all-1.0.jar, Netty/All-in-One, 1.0", "netty-all-demo.jar, node, unknown version"})
+    void theJarWithAllOfNettyIsNettysOwn(String name, String title, String version) throws Exception {
+        assertThat(libraryIn("io.netty:netty-transport", "4.1.86", jar(name, title, Map.of(), Logger.class)))
+                .isEqualTo("netty-transport: " + version + " (expected: >= 4.1.86)");
+    }
+
     /** Creates a jar of version 1.0 with these files and classes. */
     private URL jar(String name, String title, Map<String, String> files, Class<?>... types) throws IOException {
         Manifest manifest = new Manifest();
@@ -129,13 +136,18 @@ class LibraryTest {
 
     /** Returns what a process with core and these jars says of SLF4J. */
     private static String slf4jIn(URL... jars) throws Exception {
+        return libraryIn("org.slf4j:slf4j-api", "1.7.26", jars);
+    }
+
+    /** {@link Logger} stands for the class of the library. */
+    private static String libraryIn(String artifact, String needed, URL... jars) throws Exception {
         URL[] classPath = Arrays.copyOf(jars, jars.length + 1);
         classPath[jars.length] =
                 Library.class.getProtectionDomain().getCodeSource().getLocation();
         try (URLClassLoader loader = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
             return loader.loadClass(Library.class.getName())
                     .getMethod("of", String.class, String.class, String.class)
-                    .invoke(null, "org.slf4j:slf4j-api", Logger.class.getName(), "1.7.26")
+                    .invoke(null, artifact, Logger.class.getName(), needed)
                     .toString();
         }
     }

@@ -21,6 +21,7 @@ import dev.outrigger.metrics.internal.RequestMetrics;
 import dev.outrigger.metrics.internal.StorageMetrics;
 import dev.outrigger.netty.internal.dispatch.EndpointTable;
 import dev.outrigger.netty.internal.http1.RequestIds;
+import dev.outrigger.netty.internal.server.AuditBacklog;
 import dev.outrigger.netty.internal.server.CachedClock;
 import dev.outrigger.netty.internal.server.ConnectionRegistry;
 import dev.outrigger.netty.internal.server.ListenerConfig;
@@ -217,6 +218,7 @@ final class SidecarAssembly {
         for (OpenListener open : listeners) {
             ServerContext serverContext = new ServerContext(
                     new ConnectionRegistry(open.listener().maxConnections()),
+                    new AuditBacklog(open.listener().maxConnections()),
                     unreadBodies,
                     open.dispatcher(endpoints, config.access),
                     workerPools,

@@ -7,15 +7,19 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.netty.internal.server.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -102,6 +106,35 @@ final class VerdictListenerTest {
         }
         assertThat(seen).hasSizeGreaterThan(2);
         assertThat(log.list).singleElement().asString().contains("A listener of the verdict failed");
+    }
+
+    /** The listener may end the process, and with it the thread that would log why. */
+    @Test
+    void aVerdictThatIsNotLiveWaitsForTheLogButNotForEver() {
+        CountDownLatch read = new CountDownLatch(1);
+        try (LogCapture log = LogCapture.of("outrigger.health", Level.INFO)) {
+            log.beforeAppend(() -> awaitUninterruptibly(read));
+            try (OpsSidecar sidecar = OpsSidecar.builder("node-1")
+                    .listen("127.0.0.1", 0)
+                    .drainDelay(Duration.ZERO)
+                    .check("engine", CheckOptions.liveness(), () -> HealthResult.unhealthy("the worker died"))
+                    .onVerdict(seen::add)
+                    .start()) {
+                try {
+                    await().until(VerdictListenerTest::notifierWaitsForTheLog);
+                    await().until(() -> !seen.isEmpty() && !last().isLive());
+                } finally {
+                    read.countDown();
+                }
+            }
+        }
+    }
+
+    private static boolean notifierWaitsForTheLog() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getName().equals("outrigger-verdict"))
+                .flatMap(thread -> Stream.of(thread.getValue()))
+                .anyMatch(frame -> frame.getMethodName().equals("flush"));
     }
 
     @Test

@@ -334,7 +334,6 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         }
         FileTree.delete(removed);
         guard.release();
-        LogQueue.flush();
     }
 
     @Override

@@ -257,7 +257,6 @@ public final class HealthMonitor implements AutoCloseable {
         clock.recordWakeUp(wakeAt);
         wakeAt = clock.elapsedNanos() + RETRY_DELAY.toNanos(); // if this tick fails
         List<TimedCall<?>> starts;
-        List<Transition> changes = List.of();
         long wait;
         synchronized (lock) {
             if (closed) {
@@ -266,7 +265,7 @@ public final class HealthMonitor implements AutoCloseable {
             long now = clock.activeNanos();
             long wokenAt = clock.elapsedNanos();
             if (advance(now) || isReportOutdated()) {
-                changes = publish(report.heartbeat() + 1);
+                publish(report.heartbeat() + 1);
             }
             heartbeatAt = wokenAt;
             starts = startDueCalls(now);
@@ -276,7 +275,6 @@ public final class HealthMonitor implements AutoCloseable {
         for (TimedCall<?> call : starts) {
             call.submitTo(executor);
         }
-        log.write(changes);
         return wait;
     }
 
@@ -332,24 +330,24 @@ public final class HealthMonitor implements AutoCloseable {
 
     /** Publishes a report on the calling thread, so that the change is visible when the call returns. */
     private void publishNow() {
-        List<Transition> changes;
         synchronized (lock) {
             if (closed) {
                 return;
             }
             thread.wake(); // A gate may have closed, or the next line may fail.
-            changes = publish(report.heartbeat());
+            publish(report.heartbeat());
         }
-        log.write(changes);
     }
 
-    private List<Transition> publish(long heartbeat) {
+    private void publish(long heartbeat) {
         unpublished = true;
         HealthReport next = newReport(heartbeat);
         List<Transition> changes = transitions.recordChanges(report, next);
+        if (!closed) {
+            log.write(changes); // Before the listeners, which may wait for these lines and then end the process.
+        }
         unpublished = !publisher.publish(next);
         report = next;
-        return changes;
     }
 
     private HealthReport newReport(long heartbeat) {

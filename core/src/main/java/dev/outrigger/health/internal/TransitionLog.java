@@ -22,7 +22,7 @@ final class TransitionLog {
         try {
             transitions.forEach(this::write);
         } catch (OutOfMemoryError e) {
-            // The report is published, which matters more.
+            // It matters more that the report is published.
         }
     }
 

@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
  * @param membersNotReady the other members that this node must wait for, whatever its shards allow
  * @param names the names of these shards by id, as far as they have names
  * @param recoveredPercent the percentage of in-sync replicas among all replicas on this node, rounded down to one
- *     decimal; if there are none, 0 until the node has started, and then 100
+ *     decimal, and below 100 until the node has started; if there are none, 0 until then, and 100 afterwards
  */
 public record RestartSafety(
         List<Integer> quorumLoss,

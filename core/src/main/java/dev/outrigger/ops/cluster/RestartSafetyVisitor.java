@@ -141,11 +141,11 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
         }
     }
 
-    /** Returns the percentage, rounded down, so that only a node with all replicas in sync reports 100. */
+    /** Returns the percentage, rounded down, so that only a started node with all replicas in sync reports 100. */
     private double recoveredPercent(boolean started) {
         if (localReplicas == 0) {
             return started ? 100 : 0;
         }
-        return Math.floorDiv(localInSync * 1_000, localReplicas) / 10.0;
+        return Math.min(Math.floorDiv(localInSync * 1_000, localReplicas), started ? 1_000 : 999) / 10.0;
     }
 }

@@ -4,6 +4,7 @@ import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.log.Log;
+import dev.outrigger.log.LogQueue;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ public final class VerdictNotifier implements AutoCloseable {
     private static final Log LOG = Log.of("outrigger.health");
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration LOG_TIMEOUT = Duration.ofMillis(250);
 
     private final Supplier<HealthReport> latest;
     private final Consumer<? super HealthVerdict> listener;
@@ -63,6 +65,9 @@ public final class VerdictNotifier implements AutoCloseable {
             known = null; // So that a report which comes after the next line wakes this thread in any case.
             HealthVerdict verdict = latest.get().verdict();
             known = verdict;
+            if (!verdict.isLive()) {
+                LogQueue.flush(LOG_TIMEOUT); // The listener may end the process before the log says why.
+            }
             listener.accept(verdict);
         } catch (RuntimeException | Error e) {
             if (!hasFailed) {

@@ -9,6 +9,7 @@ import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.log.LogCapture;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -63,6 +64,16 @@ class TransitionLogTest {
                         "ERROR node-1: check:disk is unhealthy: a worker died",
                         "ERROR node-1: health is unhealthy: check:disk: a worker died",
                         "WARN node-1: ready is not_ready: check:disk: a worker died");
+    }
+
+    @Test
+    void aChangeIsQueuedForTheLogBeforeListenersLearnOfIt() {
+        ManualMonitor monitor = start(CheckOptions.liveness());
+        List<List<String>> linesAtEachReport = new ArrayList<>();
+        monitor.healthMonitor.addListener(report -> linesAtEachReport.add(events.messages()));
+        gate.close("restoring");
+
+        assertThat(linesAtEachReport.get(1)).isNotEmpty().isEqualTo(events.messages());
     }
 
     @Test

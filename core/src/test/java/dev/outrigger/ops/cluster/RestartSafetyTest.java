@@ -164,6 +164,15 @@ class RestartSafetyTest {
     }
 
     @Test
+    void aNodeThatHasNotStartedIsNotRecoveredWithTheReplicasThatItReportsSoFar() throws Exception {
+        replicas.shard(0).with(LOCAL, VOTER, IN_SYNC);
+        assertThat(RestartSafety.reader(replicas, () -> false).call().recoveredPercent())
+                .isEqualTo(99.9);
+        assertThat(RestartSafety.reader(replicas, () -> true).call().recoveredPercent())
+                .isEqualTo(100);
+    }
+
+    @Test
     void recoveredPercentIsZeroBeforeTheFirstReplicaIsInSync() throws Exception {
         replicas.shard(0).with(LOCAL, VOTER, OFFLINE).with(REMOTE, VOTER, IN_SYNC, IN_SYNC);
         assertThat(verdict().recoveredPercent()).isZero();

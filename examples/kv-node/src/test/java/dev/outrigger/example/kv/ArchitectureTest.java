@@ -234,6 +234,17 @@ class ArchitectureTest {
         assertThat(logThread.getFieldsWithTypeOfSelf()).isEmpty();
     }
 
+    /** Each such wait takes its whole time while the log is blocked. */
+    @Test
+    void theLogIsAwaitedOnlyWhereTheProcessMayEndNext() {
+        assertThat(OURS.get("dev.outrigger.log.LogQueue").getMethodCallsToSelf())
+                .filteredOn(call -> call.getName().equals("flush"))
+                .extracting(call -> call.getOriginOwner().getSimpleName() + "."
+                        + call.getOrigin().getName())
+                .filteredOn(caller -> !caller.endsWith(".close"))
+                .containsOnly("LogQueue.flush", "SidecarAssembly.start", "VerdictNotifier.notifyListener");
+    }
+
     @Test
     void aLibraryLeavesTheProcessToItsHost() {
         holds(noClasses()

@@ -38,12 +38,29 @@ final class HandlerInvoker {
     /** Calls a handler and sends its response. */
     void invoke(Route route, RequestHead head) {
         if (route.access() == Access.WRITE) {
-            responseWriter.send(new AuditedInvocation(route, head).start());
+            boolean full = context.auditBacklog().isFull();
+            responseWriter.send(full ? logFullResponse(head) : new AuditedInvocation(route, head).start());
         } else if (route.lane() == Lane.LOOP) {
             responseWriter.send(context.dispatcher().handle(route, head));
         } else if (!tryExecute(
                 route, () -> responseWriter.sendFromLane(context.dispatcher().handle(route, head)))) {
             responseWriter.send(busyResponse(head));
+        }
+    }
+
+    /** Sends the response to a rejected request; if its route writes, after the audit log has accepted the event. */
+    void refuse(HttpExchange exchange, RequestHead head, Problem problem) {
+        CompleteResponse response = problem.toResponse(head.requestId());
+        if (!exchange.isWrite()) {
+            responseWriter.send(response);
+        } else if (context.auditBacklog().isFull()) {
+            responseWriter.send(logFullResponse(head));
+        } else {
+            String template = exchange.meteredRoute().template();
+            CompletableFuture<Response> audited = audit(Phase.REFUSED, head, template, OptionalInt.of(problem.status()))
+                    .<Response>thenApply(done -> response)
+                    .toCompletableFuture();
+            responseWriter.send(audited.isDone() ? response : Response.async(audited));
         }
     }
 
@@ -62,6 +79,17 @@ final class HandlerInvoker {
 
     static Response busyResponse(RequestHead head) {
         return Problem.busy("Too many requests at once", 1).toResponse(head.requestId());
+    }
+
+    /** This response has no audit event, since nothing was changed. */
+    private static Response logFullResponse(RequestHead head) {
+        String error = "The log of the node is blocked or slow, and too many requests wait for it. Nothing was changed."
+                + " Check what receives the log, then try again";
+        return Problem.busy(error, 1).toResponse(head.requestId());
+    }
+
+    private CompletionStage<@Nullable Void> audit(Phase phase, RequestHead head, String template, OptionalInt status) {
+        return context.auditBacklog().add(context.requestRecorder().audit(phase, head, template, status));
     }
 
     /**
@@ -155,7 +183,7 @@ final class HandlerInvoker {
         }
 
         private CompletionStage<@Nullable Void> audit(Phase phase, OptionalInt status) {
-            return context.requestRecorder().audit(phase, head, route.path().toString(), status);
+            return HandlerInvoker.this.audit(phase, head, route.path().toString(), status);
         }
     }
 }

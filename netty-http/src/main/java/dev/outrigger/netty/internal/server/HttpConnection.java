@@ -211,7 +211,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 leaveInputUnread();
             }
             enterState(ConnectionState.HANDLING);
-            responseWriter.send(context.requestRecorder().rejectionResponse(exchange, head, e.problem()));
+            invoker.refuse(exchange, head, e.problem());
         }
     }
 
@@ -284,7 +284,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
         leaveInputUnread();
         enterState(ConnectionState.HANDLING);
-        responseWriter.send(context.requestRecorder().rejectionResponse(exchange, parser.head(), problem));
+        invoker.refuse(exchange, parser.head(), problem);
     }
 
     private void leaveInputUnread() {

@@ -8,13 +8,10 @@ import dev.outrigger.accesslog.ClientTable;
 import dev.outrigger.accesslog.LogSubject;
 import dev.outrigger.accesslog.Outcome;
 import dev.outrigger.accesslog.TraceParent;
-import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Principal;
-import dev.outrigger.http.Problem;
 import dev.outrigger.http.RequestNotes;
-import dev.outrigger.http.Response;
 import dev.outrigger.http.internal.PathRoutes;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.metrics.internal.RequestMetrics;
@@ -26,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -147,25 +143,6 @@ public final class RequestRecorder {
             table.find(null, address, NO_USER_AGENT, 0, 0, null)
                     .record(unmatched.index(), true, bytes, nanos, clock.millis());
         }
-    }
-
-    /**
-     * Returns the response to a rejected request. If the request was for a route that writes, it completes after the audit log
-     * has accepted the event.
-     */
-    Response rejectionResponse(HttpExchange exchange, RequestHead head, Problem problem) {
-        CompleteResponse response = problem.toResponse(head.requestId());
-        if (!exchange.isWrite()) {
-            return response;
-        }
-        CompletableFuture<Response> audited = audit(
-                        AuditEvent.Phase.REFUSED,
-                        head,
-                        exchange.meteredRoute().template(),
-                        OptionalInt.of(problem.status()))
-                .<Response>thenApply(done -> response)
-                .toCompletableFuture();
-        return audited.isDone() ? response : Response.async(audited);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.outrigger.netty.internal.http1.RequestIds;
  * The objects that all connections to one address of a server share.
  *
  * @param connections the open connections
+ * @param auditBacklog the audit events that wait for room in the log
  * @param unreadBodies the large responses that wait for clients
  * @param dispatcher finds and calls the handlers
  * @param workerPools the threads for handlers that may block
@@ -17,6 +18,7 @@ import dev.outrigger.netty.internal.http1.RequestIds;
  */
 public record ServerContext(
         ConnectionRegistry connections,
+        AuditBacklog auditBacklog,
         UnreadBodies unreadBodies,
         Dispatcher dispatcher,
         WorkerPools workerPools,

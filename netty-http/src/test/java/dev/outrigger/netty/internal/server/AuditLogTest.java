@@ -11,12 +11,15 @@ import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class AuditLogTest {
@@ -188,6 +191,37 @@ final class AuditLogTest {
                         line("before", " principal=writer", "/ops", ""),
                         line("after", " principal=writer", "/ops", " outcome=client_left")));
         assertThat(written).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"256, 64, write-me", "256, 64, wrong", "8, 2, write-me"})
+    void onlySomeWritesWaitForAFullLogAlsoIfTheirClientsLeave(int maxConnections, int waiting, String token) {
+        try (TestServer limited = TestServer.withMaxConnections(
+                maxConnections,
+                BearerAuth.of("writer", "write-me", Permission.WRITE),
+                Route.writing(Method.PUT, "/ops/{key}").handledBy(r -> write()))) {
+            String request = put("/ops/k", "Connection: close\r\nAuthorization: Bearer " + token + "\r\n");
+            log.beforeAppend(this::hold);
+            limited.fillLog();
+            await().until(() -> held.getCount() == 0);
+            List<RawClient> clients = Stream.generate(limited::connect).limit(waiting).toList();
+            clients.forEach(client -> client.send(request));
+            limited.awaitTick();
+            clients.forEach(RawClient::reset);
+            limited.awaitTick();
+            try {
+                assertThat(limited.exchange(request))
+                        .startsWith("HTTP/1.1 503 ")
+                        .contains("Retry-After: 1", "The log of the node is blocked or slow", "Nothing was changed");
+            } finally {
+                release.countDown();
+            }
+            await().untilAsserted(() -> assertThat(log.lines())
+                    .filteredOn(line -> line.matches("INFO (before|refused) PUT /ops/k .*"))
+                    .hasSize(waiting));
+            assertThat(written).hasValue(0);
+            assertThat(limited.exchange(authorised("/ops/k"))).startsWith("HTTP/1.1 204 ");
+        }
     }
 
     private void hold() {

@@ -89,6 +89,7 @@ public final class TestServer implements AutoCloseable {
         this.connections = new ConnectionRegistry(maxConnections);
         ServerContext context = new ServerContext(
                 connections,
+                new AuditBacklog(maxConnections),
                 new UnreadBodies(),
                 new Dispatcher(endpointTable, accessControl),
                 workerPools,
@@ -117,6 +118,11 @@ public final class TestServer implements AutoCloseable {
 
     static TestServer withMaxConnections(int max, Route... routes) {
         return new TestServer(ANY_PORT, EventTransport.best(), ALLOW_ALL, Optional.empty(), max, List.of(routes));
+    }
+
+    static TestServer withMaxConnections(int max, Authenticator authenticator, Route... routes) {
+        AccessControl access = new AccessControl(AddressFilter.NONE, Optional.of(authenticator), Set.of(), "test");
+        return new TestServer(ANY_PORT, EventTransport.best(), access, Optional.empty(), max, List.of(routes));
     }
 
     static TestServer withAuthenticator(Authenticator authenticator, Route... routes) {
