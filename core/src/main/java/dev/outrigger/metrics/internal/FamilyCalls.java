@@ -109,8 +109,7 @@ public final class FamilyCalls extends SourceCalls<MetricFamily> {
         @Override
         public Result<MetricFamily> run() {
             List<ItemCall> calls = new ArrayList<>();
-            items.forEachItem(
-                    (labels, item) -> calls.add(new ItemCall(whole, labels, item)));
+            items.forEachItem((labels, item) -> calls.add(new ItemCall(whole, labels, item)));
             return Result.continuedBy(calls);
         }
     }

@@ -1,12 +1,12 @@
 package dev.outrigger.metrics.internal;
 
-import java.time.Duration;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.ScrapeErrors.Failure;
 import dev.outrigger.metrics.internal.ScrapeErrors.Stage;
 import dev.outrigger.metrics.internal.SourceRun.Outcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

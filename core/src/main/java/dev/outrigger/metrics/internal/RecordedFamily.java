@@ -1,6 +1,5 @@
 package dev.outrigger.metrics.internal;
 
-import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.metrics.BucketBounds;
@@ -11,6 +10,7 @@ import dev.outrigger.metrics.SampleCursor;
 import dev.outrigger.metrics.SampleExtras;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.SampleWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -136,7 +136,8 @@ public final class RegistryCalls extends SourceCalls<MetricFamily> {
 
         @Override
         public Result<MetricFamily> run() {
-            List<MetricFamily> families = excluded.isEmpty() ? registry.collect() : registry.collect(name -> !excluded.contains(name));
+            List<MetricFamily> families =
+                    excluded.isEmpty() ? registry.collect() : registry.collect(name -> !excluded.contains(name));
             suspects.removeIf(part -> !excluded.contains(part.base));
             return Result.of(families);
         }

@@ -1,6 +1,5 @@
 package dev.outrigger.ops.scrape;
 
-import java.util.concurrent.RejectedExecutionException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.health.internal.ManualClock;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -78,7 +78,9 @@ final class SteppedScrapes implements LaneExecutor {
     }
 
     void sendAndDisconnect() throws Exception {
-        ((AsyncResponse) route.handler().handle(FakeScrapeRequest.get())).onDisconnect().run();
+        ((AsyncResponse) route.handler().handle(FakeScrapeRequest.get()))
+                .onDisconnect()
+                .run();
     }
 
     String scrape() throws Exception {
@@ -135,8 +137,8 @@ final class SteppedScrapes implements LaneExecutor {
     @Override
     public void execute(Runnable task) {
         if (closed) {
-throw new RejectedExecutionException();
-}
+            throw new RejectedExecutionException();
+        }
         tasks.add(task);
     }
 

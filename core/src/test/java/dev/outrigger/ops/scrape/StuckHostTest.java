@@ -1,14 +1,9 @@
 package dev.outrigger.ops.scrape;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CyclicBarrier;
-import java.util.stream.IntStream;
-import io.prometheus.client.GaugeMetricFamily;
-import io.prometheus.client.Collector;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
@@ -21,8 +16,10 @@ import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.PrometheusSource;
 import dev.outrigger.metrics.SimpleclientSource;
+import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Gauge;
+import io.prometheus.client.GaugeMetricFamily;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -33,9 +30,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.DoubleSupplier;
+import java.util.stream.IntStream;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
@@ -346,9 +346,9 @@ class StuckHostTest {
     void aRegistryThatIsOnlySlowIsServedWhole() throws Exception {
         PrometheusRegistry registry = new PrometheusRegistry();
         registry.register(nameless("slow", () -> {
-calls.incrementAndGet();
-return scrapes.sleep(ofSeconds(7));
-}));
+            calls.incrementAndGet();
+            return scrapes.sleep(ofSeconds(7));
+        }));
         scrapes.serve(PrometheusSource.of(registry));
         assertThat(timeOfAScrape()).isEqualTo(ofSeconds(7));
         scrapes.pass(ofSeconds(8));

@@ -204,7 +204,8 @@ final class AuditLogTest {
             log.beforeAppend(this::hold);
             limited.fillLog();
             await().until(() -> held.getCount() == 0);
-            List<RawClient> clients = Stream.generate(limited::connect).limit(waiting).toList();
+            List<RawClient> clients =
+                    Stream.generate(limited::connect).limit(waiting).toList();
             clients.forEach(client -> client.send(request));
             limited.awaitTick();
             clients.forEach(RawClient::reset);
