@@ -368,8 +368,9 @@
                             <id>default-compile</id>
                             <configuration>
                                 <failOnWarning>true</failOnWarning>
-                                <!-- As in the JDK: names of local variables would make the jars a tenth larger. -->
+                                <!-- As in the JDK: names of local variables and parameters would make the jars a tenth larger. -->
                                 <debuglevel>lines,source</debuglevel>
+                                <parameters>false</parameters>
                                 <compilerArgs combine.children="append">
                                     <arg>-Xlint:all</arg>
                                     <!-- Otherwise the JVM generates code for each concatenation at its first use, which delays the start. -->
