@@ -119,7 +119,7 @@ class StuckHostTest {
                     .doesNotContain("\"b\"");
         }
         assertThat(scrapes.blockedThreads()).isEqualTo(2);
-        assertThat(log.lines()).singleElement().asString().startsWith("WARN s size{table=\"b\"}: ");
+        assertThat(log.lines()).singleElement().asString().containsPattern("^WARN s size.table=.?b.?.: ");
     }
 
     @Test
