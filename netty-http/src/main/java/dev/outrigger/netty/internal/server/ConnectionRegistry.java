@@ -22,8 +22,8 @@ public final class ConnectionRegistry {
 
     private static final int MAX_LONG_LIVED = 64;
 
-    /** The request of a distant or busy client arrives some time after its connection. */
-    private static final long MIN_SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    /** The request of a distant or busy client arrives some time after its connection: 200 ms, and one step of the cached clock. */
+    private static final long MIN_SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200 + 250);
 
     private final Set<HttpConnection> open = new LinkedHashSet<>();
     private final int maxConnections;

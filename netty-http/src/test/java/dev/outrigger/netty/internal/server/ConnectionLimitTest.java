@@ -118,7 +118,7 @@ final class ConnectionLimitTest {
         RawClient oldest = connect();
         RawClient other = withHalfAHeader();
         taking();
-        server.advance(Duration.ofMillis(250));
+        server.advance(Duration.ofMillis(500));
         assertServed(connect());
         assertThat(oldest.isClosedByServer()).isTrue();
         assertThat(other.send("ng HTTP/1.1\r\nHost: a\r\n\r\n").readUntil("pong"))
@@ -127,10 +127,11 @@ final class ConnectionLimitTest {
 
     @Test
     void theRequestOfADistantClientMayArriveAfterItsConnection() {
+        RawClient distant = connect();
         for (int i = 0; i < MAX - 1; i++) {
             connect().send("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
         }
-        RawClient distant = connect();
+        server.advance(Duration.ofMillis(250)); // One step of the cached clock, which can come at once.
         connect().send("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
         server.awaitTick();
         assertServed(distant);
