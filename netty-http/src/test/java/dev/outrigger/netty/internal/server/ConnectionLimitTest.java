@@ -209,7 +209,7 @@ final class ConnectionLimitTest {
         }
         clients.addAll(burst);
         held.countDown(); // The event loop now accepts all of them at once.
-        server.awaitTick();
+        assertServed(burst.get(burst.size() - 1)); // A tick could come between two batches.
         assertThat(burst.stream().filter(ConnectionLimitTest::isServed)).hasSize(MAX);
     }
 
