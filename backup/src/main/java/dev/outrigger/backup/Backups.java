@@ -1,6 +1,8 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.cluster.ClusterBackups;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.BackupOverview;
 import dev.outrigger.backup.internal.jobs.BackupRoutes;
@@ -38,8 +40,6 @@ import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskQueueBuilder;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;

@@ -13,7 +13,7 @@ import dev.outrigger.backup.internal.maintenance.BackupPolicies;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.SigningKey;
-import dev.outrigger.backup.internal.manifest.WriterName;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.PeerAccess;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.jobs.DamageReporter;
 import dev.outrigger.backup.internal.jobs.JobStores;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
-import dev.outrigger.backup.internal.transfer.RestorePriority;
 import java.security.SecureRandom;
 import java.util.UUID;
 

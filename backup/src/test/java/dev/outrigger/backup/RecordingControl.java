@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.cluster.ClusterTableBackup;
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
-import dev.outrigger.backup.internal.transfer.BackupContext;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.util.Optional;

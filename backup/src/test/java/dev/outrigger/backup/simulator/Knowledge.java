@@ -1,10 +1,10 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.VerificationName;
-import dev.outrigger.backup.internal.manifest.VerificationName.Outcome;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.TableName;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,14 +1,14 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.MarkerName;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
-import dev.outrigger.backup.internal.transfer.BackupMarkers;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.repository.BackupMarkers;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.maintenance.BackupCatalog;
 import dev.outrigger.backup.internal.maintenance.BackupDeletion;
@@ -9,11 +11,9 @@ import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.maintenance.DroppedTables;
 import dev.outrigger.backup.internal.maintenance.GarbageCollection;
 import dev.outrigger.backup.internal.maintenance.MarkerCleanup;
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.RuleName;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;

@@ -1,15 +1,15 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.ListedShard;
 import dev.outrigger.backup.internal.create.ShardBackup;
 import dev.outrigger.backup.internal.create.WrittenObjects;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.ShardThreads;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -67,7 +67,7 @@ public final class AssignedShardBackup {
      *
      * @return the written shards, and the ids of shards that this member does not lead
      * @throws BackupConflictException if the backup is not being written any more
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws dev.outrigger.backup.store.StoreException if the store fails, or a file exists already
      * @throws Exception if the host fails
      */

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.JobResponse;
@@ -13,8 +15,6 @@ import dev.outrigger.backup.internal.restore.RestorePlanner;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskQueueBuilder;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;

@@ -1,17 +1,17 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.cluster.ShardAssignments.EndedAssignment;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.restore.BackupTable;
 import dev.outrigger.backup.internal.restore.RestorePlans;
-import dev.outrigger.backup.internal.transfer.Interrupts;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;

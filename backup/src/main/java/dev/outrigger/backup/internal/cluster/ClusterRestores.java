@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.RestoreGate;
 import dev.outrigger.backup.internal.jobs.RestoreProtection;
@@ -10,8 +12,6 @@ import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;

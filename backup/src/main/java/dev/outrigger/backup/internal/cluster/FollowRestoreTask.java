@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.jobs.BackupJson;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.RestoreProtection;
@@ -12,7 +13,6 @@ import dev.outrigger.backup.internal.restore.PlannedTable;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.restore.RestoredTable;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.log.Log;

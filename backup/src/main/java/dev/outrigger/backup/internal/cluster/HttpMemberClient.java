@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.jobs.JobJson;
 import dev.outrigger.backup.internal.task.TaskConflictException;
@@ -10,7 +11,6 @@ import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.internal.task.UnknownTaskException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;

@@ -1,6 +1,8 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.cluster.RestoreWorkers.Kind;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.restore.MemberRestore;
 import dev.outrigger.backup.internal.restore.OrphanedStaging;
@@ -8,8 +10,6 @@ import dev.outrigger.backup.internal.restore.PlannedTable;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.restore.TableState;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardPlacement;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import dev.outrigger.backup.internal.jobs.TaskControl;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
-import dev.outrigger.backup.internal.transfer.JobStoppedException.Reason;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.log.Log;

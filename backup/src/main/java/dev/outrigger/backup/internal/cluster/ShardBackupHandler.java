@@ -2,14 +2,14 @@ package dev.outrigger.backup.internal.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.task.TaskConflictException;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.UnknownTaskException;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.cluster;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.BackupNames;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;

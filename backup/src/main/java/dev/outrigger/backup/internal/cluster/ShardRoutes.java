@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.jobs.BackupJson;
 import dev.outrigger.backup.internal.jobs.BackupRequestBody;
 import dev.outrigger.backup.internal.jobs.BackupRoutes;
 import dev.outrigger.backup.internal.jobs.ErrorMapping;
 import dev.outrigger.backup.internal.jobs.JobResponse;
 import dev.outrigger.backup.internal.task.TaskQueue;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Request;

@@ -1,15 +1,15 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.task.TaskQueue;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.store.Location;

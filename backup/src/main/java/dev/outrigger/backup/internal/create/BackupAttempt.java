@@ -1,6 +1,8 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.manifest.BackupNames;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.LockRecord;
@@ -8,11 +10,9 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
-import dev.outrigger.backup.internal.manifest.WriterIndex;
-import dev.outrigger.backup.internal.transfer.BackupCommit;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.repository.BackupCommit;
+import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.log.Log;

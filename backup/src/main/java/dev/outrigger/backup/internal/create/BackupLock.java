@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.LockCodec;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
@@ -9,8 +8,9 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.StoredLock;
-import dev.outrigger.backup.internal.manifest.StoredLocks;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.repository.StoredLock;
+import dev.outrigger.backup.internal.repository.StoredLocks;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
+import dev.outrigger.backup.internal.names.BackupId;
 import java.util.List;
 
 /**

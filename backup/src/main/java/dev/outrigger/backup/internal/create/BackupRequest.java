@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.create;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.RuleName;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;

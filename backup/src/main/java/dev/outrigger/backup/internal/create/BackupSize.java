@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.transfer.JobControl;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.spi.TableName;
 import java.util.Collection;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.create;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.transfer.ShardThreads;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import java.util.ArrayList;

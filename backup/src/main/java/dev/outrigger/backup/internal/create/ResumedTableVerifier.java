@@ -2,12 +2,12 @@ package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.archive.Digests;
 import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.ShardThreads;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;

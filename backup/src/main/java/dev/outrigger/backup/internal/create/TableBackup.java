@@ -1,19 +1,19 @@
 package dev.outrigger.backup.internal.create;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.create.BackupSnapshots.OpenTable;
 import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Sha256;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.ObjectLookup;
-import dev.outrigger.backup.internal.transfer.ShardThreads;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.repository.ObjectLookup;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;

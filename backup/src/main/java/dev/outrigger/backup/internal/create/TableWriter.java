@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.create;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.transfer.JobControl;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.transfer.ObjectLookup;
+import dev.outrigger.backup.internal.repository.ObjectLookup;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;

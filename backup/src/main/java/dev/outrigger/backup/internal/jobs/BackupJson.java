@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.create.BackupOutcome;
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.restore.RestorePreview;
 import dev.outrigger.backup.internal.restore.RestoredTable;
 import dev.outrigger.backup.spi.TableName;

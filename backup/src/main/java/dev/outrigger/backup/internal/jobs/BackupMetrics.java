@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.maintenance.BackupTotals;
 import dev.outrigger.backup.internal.maintenance.BackupTotals.Group;
 import dev.outrigger.backup.internal.maintenance.BackupTotals.Total;
-import dev.outrigger.backup.internal.manifest.WriterName;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.maintenance.BackupEntry;
 import dev.outrigger.backup.internal.maintenance.BackupPage;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.transfer.Interrupts;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.log.Log;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.RuleName;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.JsonBody;

@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.BackupRequest;
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.TableStatus;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;

@@ -2,18 +2,18 @@ package dev.outrigger.backup.internal.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.RuleName;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.task.TaskQueue;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStore;

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.maintenance.BackupCatalog;
 import dev.outrigger.backup.internal.maintenance.BackupPage;
 import dev.outrigger.backup.internal.maintenance.BackupSelection;
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.RuleName;
-import dev.outrigger.backup.internal.manifest.WriterName;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.Method;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.maintenance.VerificationResult;
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.manifest.WriterName;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.Method;

@@ -2,13 +2,13 @@ package dev.outrigger.backup.internal.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.maintenance.DroppedTables;
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.WriterName;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.Interrupts;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;

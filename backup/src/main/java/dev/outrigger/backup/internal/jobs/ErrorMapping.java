@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
 import dev.outrigger.backup.store.DiskErrors;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;

@@ -1,20 +1,20 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.maintenance.BackupDeletion;
 import dev.outrigger.backup.internal.maintenance.BackupExpiration;
 import dev.outrigger.backup.internal.maintenance.BackupPolicies;
 import dev.outrigger.backup.internal.maintenance.CatalogCache;
-import dev.outrigger.backup.internal.maintenance.CompletedRehearsal;
 import dev.outrigger.backup.internal.maintenance.GarbageCollection;
 import dev.outrigger.backup.internal.maintenance.GcResult;
 import dev.outrigger.backup.internal.maintenance.MarkerCleanup;
 import dev.outrigger.backup.internal.maintenance.RetentionRule;
-import dev.outrigger.backup.internal.maintenance.VerificationRecords;
 import dev.outrigger.backup.internal.maintenance.WriterState;
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.CompletedRehearsal;
+import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.task.TaskResult;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.maintenance.BackupSelection;
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;

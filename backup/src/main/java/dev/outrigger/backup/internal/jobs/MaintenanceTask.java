@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.maintenance.CompletedRehearsal;
+import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.metrics.MetricFamily;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.restore.DryRun;
 import dev.outrigger.backup.internal.restore.RestoreMode;
 import dev.outrigger.backup.internal.restore.RestorePreview;
 import dev.outrigger.backup.internal.restore.RestoreRequest;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;

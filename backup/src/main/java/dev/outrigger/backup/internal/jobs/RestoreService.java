@@ -1,8 +1,10 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.maintenance.BackupCatalog;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.restore.DryRun;
 import dev.outrigger.backup.internal.restore.OrphanedStaging;
 import dev.outrigger.backup.internal.restore.RestoreJob;
@@ -17,8 +19,6 @@ import dev.outrigger.backup.internal.restore.UnknownTableStateException;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStore;

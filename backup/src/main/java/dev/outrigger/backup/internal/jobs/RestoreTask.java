@@ -2,14 +2,14 @@ package dev.outrigger.backup.internal.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.restore.RestoreJob;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.restore.RestoredTable;
 import dev.outrigger.backup.internal.task.TaskQueue;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
-import dev.outrigger.backup.internal.transfer.JobStoppedException.Reason;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;

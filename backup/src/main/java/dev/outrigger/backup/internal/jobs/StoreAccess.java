@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationFormatException;
 import dev.outrigger.backup.store.LocationNotAllowedException;

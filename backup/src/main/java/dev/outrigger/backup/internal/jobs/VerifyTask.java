@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.maintenance.Scrub;
 import dev.outrigger.backup.internal.maintenance.ScrubResult;
 import dev.outrigger.backup.internal.maintenance.VerifiedBackup;
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.task.TaskResult;

@@ -1,16 +1,17 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.MarkerName;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
-import dev.outrigger.backup.internal.manifest.WriterIndex;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.BackupMarkers;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.repository.BackupMarkers;
+import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.VerificationRecords;
+import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;

@@ -1,25 +1,25 @@
 package dev.outrigger.backup.internal.maintenance;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.DataFileName;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.manifest.MarkerName;
-import dev.outrigger.backup.internal.manifest.StoredLock;
-import dev.outrigger.backup.internal.manifest.StoredLocks;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
-import dev.outrigger.backup.internal.manifest.VerificationName;
-import dev.outrigger.backup.internal.transfer.BackupCommit;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.BackupMarkers;
-import dev.outrigger.backup.internal.transfer.BackupMarkers.Check;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.repository.BackupCommit;
+import dev.outrigger.backup.internal.repository.BackupMarkers;
+import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
+import dev.outrigger.backup.internal.repository.StoredLock;
+import dev.outrigger.backup.internal.repository.StoredLocks;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
@@ -222,7 +222,7 @@ public final class BackupDeletion {
      * Removes the files of a deleted backup. Does nothing if there are none, or the backup is not deleted.
      *
      * @return what was removed
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped; the next call continues
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next call continues
      * @throws IOException if the store fails; the next call continues
      */
     public GcResult finish(BackupId id, JobControl control) throws IOException {

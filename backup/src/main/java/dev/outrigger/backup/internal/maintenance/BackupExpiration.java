@@ -1,15 +1,15 @@
 package dev.outrigger.backup.internal.maintenance;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.maintenance.RetentionDecision.Delete;
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.WriterIndex;
-import dev.outrigger.backup.internal.manifest.WriterName;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
@@ -53,7 +53,7 @@ public final class BackupExpiration {
      * @param rule of the location, if it has one
      * @param dryRun whether to find the backups without deleting them
      * @return the backups that were deleted, or would be deleted
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails
      */
     public List<BackupId> run(Optional<RetentionRule> rule, boolean dryRun) throws IOException {
@@ -91,7 +91,7 @@ public final class BackupExpiration {
      * @param dryRun whether to find the backups without deleting them
      * @return the backups that were deleted, or would be deleted
      * @throws RejectedRequestException with {@code UNUSABLE} if a manifest of the writer is unreadable
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails
      */
     public List<BackupId> run(BackupSelection selection, boolean dryRun) throws IOException, RejectedRequestException {

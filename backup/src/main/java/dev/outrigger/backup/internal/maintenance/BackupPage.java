@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
+import dev.outrigger.backup.internal.names.BackupId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.RuleName;
+import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.RuleName;
-import dev.outrigger.backup.internal.manifest.WriterName;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.maintenance;
 
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.RuleName;
-import dev.outrigger.backup.internal.manifest.WriterName;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.WriterName;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

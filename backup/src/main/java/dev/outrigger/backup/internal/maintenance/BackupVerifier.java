@@ -1,13 +1,17 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.VerificationName;
-import dev.outrigger.backup.internal.manifest.VerificationName.Outcome;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.repository.VerificationRecords;
+import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
@@ -63,7 +67,7 @@ public final class BackupVerifier {
      * Verifies one backup. Succeeds if the result cannot be stored.
      *
      * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, or is deleted meanwhile
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails while the backup is read; there is no result then
      */
     public VerifiedBackup verify(BackupId id) throws IOException, RejectedRequestException {

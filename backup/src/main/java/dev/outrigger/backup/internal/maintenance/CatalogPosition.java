@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.names.BackupId;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,14 +1,14 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.BackupNames;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.MarkerName;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
-import dev.outrigger.backup.internal.manifest.VerificationName;
-import dev.outrigger.backup.internal.manifest.VerificationName.Outcome;
-import dev.outrigger.backup.internal.transfer.ShardThreads;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;

@@ -2,14 +2,14 @@ package dev.outrigger.backup.internal.maintenance;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.WriterName;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.BackupMarkers.Check;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.transfer.ShardThreads;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.transfer.JobControl;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;

@@ -1,21 +1,22 @@
 package dev.outrigger.backup.internal.maintenance;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.DataFileName;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.manifest.StoredLock;
-import dev.outrigger.backup.internal.manifest.StoredLocks;
-import dev.outrigger.backup.internal.manifest.VerificationName;
-import dev.outrigger.backup.internal.transfer.BackupCommit;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.repository.BackupCommit;
+import dev.outrigger.backup.internal.repository.FileOwners;
+import dev.outrigger.backup.internal.repository.StoredLock;
+import dev.outrigger.backup.internal.repository.StoredLocks;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
@@ -111,7 +112,7 @@ public final class GarbageCollection {
      *
      * @param givenUp an unfinished backup that an operator aborts, because its writer is dead
      * @return what was removed
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped; the next collection continues
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next collection continues
      * @throws IOException if the store fails; the next collection continues
      */
     public GcResult run(Optional<BackupId> givenUp) throws IOException {
@@ -123,7 +124,7 @@ public final class GarbageCollection {
      *
      * @param givenUp an unfinished backup that an operator would abort
      * @param expired backups that a rule would delete before the collection
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails
      */
     public GcResult dryRun(Optional<BackupId> givenUp, Collection<BackupId> expired) throws IOException {

@@ -1,14 +1,14 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.BackupNames;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.MarkerName;
-import dev.outrigger.backup.internal.transfer.BackupCommit;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;

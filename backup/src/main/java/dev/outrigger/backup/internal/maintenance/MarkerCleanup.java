@@ -1,16 +1,16 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.manifest.MarkerName;
-import dev.outrigger.backup.internal.manifest.MarkerName.Kind;
-import dev.outrigger.backup.internal.transfer.BackupCommit;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.BackupMarkers;
-import dev.outrigger.backup.internal.transfer.JobControl;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.names.MarkerName.Kind;
+import dev.outrigger.backup.internal.repository.BackupCommit;
+import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public final class MarkerCleanup {
      * Runs the collection, and warns of restores that have used a backup for more than a day.
      *
      * @return for how long the oldest restore has used its backup; zero if there is none
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails; the next collection continues
      */
     public Duration run() throws IOException {

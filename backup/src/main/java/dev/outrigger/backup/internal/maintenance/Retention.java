@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.maintenance;
 
 import dev.outrigger.backup.internal.maintenance.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.maintenance.RetentionDecision.Keep;
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.RuleName;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.spi.TableName;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,12 +2,12 @@ package dev.outrigger.backup.internal.maintenance;
 
 import static java.util.Comparator.naturalOrder;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.BackupNames;
-import dev.outrigger.backup.internal.manifest.VerificationName;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class Scrub {
      * Verifies the backups that exist at the start. Begins with those whose last verification is the oldest: if each scrub is interrupted, every
      * backup has its turn all the same.
      *
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails. If it fails for one backup only, the other backups are verified first
      */
     public ScrubResult run() throws IOException {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.maintenance;
 
+import dev.outrigger.backup.internal.repository.VerificationResult;
 import java.util.List;
 
 /**

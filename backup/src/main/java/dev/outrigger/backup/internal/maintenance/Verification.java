@@ -2,18 +2,20 @@ package dev.outrigger.backup.internal.maintenance;
 
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.archive.CorruptArchiveException;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
-import dev.outrigger.backup.internal.restore.ShardDownload;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.ShardThreads;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.ShardDownload;
+import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
@@ -52,7 +54,7 @@ public final class Verification {
      * Verifies one backup.
      *
      * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, or is deleted meanwhile
-     * @throws dev.outrigger.backup.internal.transfer.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails; there is no result then
      */
     public VerificationResult run(BackupId id) throws IOException, RejectedRequestException {

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.maintenance;
 
+import dev.outrigger.backup.internal.repository.VerificationResult;
+
 /**
  * A verified backup.
  *

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.manifest.RuleName;
-import dev.outrigger.backup.internal.manifest.VerificationName.Outcome;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.TableName;
 import java.util.Comparator;
 import java.util.List;

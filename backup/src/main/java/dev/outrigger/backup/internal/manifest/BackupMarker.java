@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.manifest;
 
-import dev.outrigger.backup.internal.manifest.MarkerName.Kind;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.names.MarkerName.Kind;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;

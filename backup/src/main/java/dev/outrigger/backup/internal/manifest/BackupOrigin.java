@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.manifest;
 
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;

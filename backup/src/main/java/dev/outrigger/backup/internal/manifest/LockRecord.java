@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;

@@ -1,4 +1,4 @@
-/** The documents of a backup: manifest, metadata of tables, and lock. And the names of all files. */
+/** The documents of a backup: manifest, metadata of tables, lock and marker. */
 @NullMarked
 package dev.outrigger.backup.internal.manifest;
 

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.restore;
 
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 

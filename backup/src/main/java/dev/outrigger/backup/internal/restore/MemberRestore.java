@@ -1,17 +1,17 @@
 package dev.outrigger.backup.internal.restore;
 
 import dev.outrigger.backup.internal.archive.CorruptArchiveException;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
-import dev.outrigger.backup.internal.transfer.Interrupts;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.restore;
 
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;

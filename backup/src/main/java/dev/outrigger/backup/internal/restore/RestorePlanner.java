@@ -1,17 +1,17 @@
 package dev.outrigger.backup.internal.restore;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.StoredManifests;
 import dev.outrigger.backup.internal.manifest.TableStatus;
-import dev.outrigger.backup.internal.transfer.ObjectLookup;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
+import dev.outrigger.backup.internal.repository.ObjectLookup;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;

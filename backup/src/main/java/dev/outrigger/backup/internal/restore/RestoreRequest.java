@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.restore;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import java.util.List;
 import java.util.Map;

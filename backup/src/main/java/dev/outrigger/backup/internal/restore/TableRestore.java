@@ -2,11 +2,12 @@ package dev.outrigger.backup.internal.restore;
 
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.archive.CorruptArchiveException;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.transfer.JobControl;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
-import dev.outrigger.backup.internal.transfer.ShardThreads;
+import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable.StagedShard;

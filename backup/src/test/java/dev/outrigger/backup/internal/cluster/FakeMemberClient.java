@@ -4,7 +4,7 @@ import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.NodeAddress;

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupOutcome;
-import dev.outrigger.backup.internal.transfer.JobStoppedException;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package dev.outrigger.backup.internal.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.maintenance.BackupTotals.Group;
-import dev.outrigger.backup.internal.manifest.BackupId;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.manifest.WriterName;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupConflictException;
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.VerificationName.Outcome;
-import dev.outrigger.backup.internal.manifest.WriterIndex;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.repository.VerificationRecords;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;

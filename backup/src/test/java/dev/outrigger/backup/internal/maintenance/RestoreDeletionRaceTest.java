@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.manifest.MarkerName;
-import dev.outrigger.backup.internal.transfer.BackupMarkers;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException;
-import dev.outrigger.backup.internal.transfer.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;

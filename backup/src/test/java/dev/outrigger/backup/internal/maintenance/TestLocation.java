@@ -7,18 +7,19 @@ import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.archive.Compression;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
-import dev.outrigger.backup.internal.manifest.BackupId;
-import dev.outrigger.backup.internal.manifest.BackupNames;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
-import dev.outrigger.backup.internal.manifest.RuleName;
-import dev.outrigger.backup.internal.manifest.WriterIndex;
-import dev.outrigger.backup.internal.manifest.WriterName;
-import dev.outrigger.backup.internal.transfer.BackupContext;
-import dev.outrigger.backup.internal.transfer.JobControl;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;
@@ -39,28 +40,28 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A location in memory, with a node that writes real backups to it. */
-final class TestLocation {
+public final class TestLocation {
 
-    static final String LOCATION = "s3://bucket/backups";
-    static final String NODE = "node-1";
-    static final Product PRODUCT = new Product("kv-node", "1.2.3");
-    static final RuleName RULE = new RuleName("default");
-    static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    public static final String LOCATION = "s3://bucket/backups";
+    public static final String NODE = "node-1";
+    public static final Product PRODUCT = new Product("kv-node", "1.2.3");
+    public static final RuleName RULE = new RuleName("default");
+    public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private static final int PAGE = 1_000;
 
-    final MemoryStore store;
-    final TestTables tables;
+    public final MemoryStore store;
+    public final TestTables tables;
     private final ManifestSigner signer;
     private final CatalogCache cache = new CatalogCache();
     private int backups;
 
-    TestLocation(Path directory) throws IOException {
+    public TestLocation(Path directory) throws IOException {
         this(directory, ManifestSigner.NONE);
     }
 
     /** Creates a location for backups of two tables: {@code users} with two shards, and {@code empty} with one. */
-    TestLocation(Path directory, ManifestSigner signer) throws IOException {
+    public TestLocation(Path directory, ManifestSigner signer) throws IOException {
         this(new MemoryStore(), new TestTables(directory), signer);
         tables.put("users", Map.of("0/data/a", "alpha", "0/data/b", "beta", "1/data/c", "gamma"));
         tables.put("empty", Map.of("0/none", ""));
@@ -73,27 +74,27 @@ final class TestLocation {
     }
 
     /** Returns the same location and tables with another key. */
-    TestLocation withKey(ManifestSigner other) {
+    public TestLocation withKey(ManifestSigner other) {
         return new TestLocation(store, tables, other);
     }
 
     /** Makes a backup, one hour after the previous one. */
-    BackupOutcome backup(String id, String... names) throws Exception {
+    public BackupOutcome backup(String id, String... names) throws Exception {
         return attempt(store, NODE, id, "token-" + backups, new RecordingControl(), names)
                 .run();
     }
 
     /** Returns an attempt at a backup. Its job is {@code job-ID}, so all attempts at the same id belong to the same job. */
-    BackupAttempt attempt(MemoryStore through, String node, String id, String... names) {
+    public BackupAttempt attempt(MemoryStore through, String node, String id, String... names) {
         return attempt(through, node, id, new RecordingControl(), names);
     }
 
-    BackupAttempt attempt(MemoryStore through, String node, String id, JobControl control, String... names) {
+    public BackupAttempt attempt(MemoryStore through, String node, String id, JobControl control, String... names) {
         return attempt(through, node, id, "token-of-" + id, control, names);
     }
 
     /** Simulates a writer that dies after an operation, such as {@code COMMIT shard-0-users-b1.tar.zst}. */
-    void crashAfter(String operation, String node, String id, String... names) {
+    public void crashAfter(String operation, String node, String id, String... names) {
         MemoryStore dying = store.newClient();
         dying.setHook(new CrashAfterOperation(operation));
         assertThatThrownBy(() -> attempt(dying, node, id, names).run())
@@ -114,11 +115,11 @@ final class TestLocation {
                 writer, Optional.empty(), request, through, new StoreCapabilities(true, true), "job-" + id, control);
     }
 
-    BackupContext context() {
+    public BackupContext context() {
         return context(Throttle.NONE);
     }
 
-    BackupContext context(Throttle throttle) {
+    public BackupContext context(Throttle throttle) {
         return context(NODE, throttle, 2);
     }
 
@@ -138,21 +139,21 @@ final class TestLocation {
     }
 
     /** Collects garbage, while some jobs are running. */
-    GcResult collectGarbage(String... running) throws IOException {
+    public GcResult collectGarbage(String... running) throws IOException {
         return garbageCollection(store, running).run(Optional.empty());
     }
 
     /** Also removes an unfinished backup, as an operator can request it. */
-    GcResult giveUp(BackupId unfinished, String... running) throws IOException {
+    public GcResult giveUp(BackupId unfinished, String... running) throws IOException {
         return garbageCollection(store, running).run(Optional.of(unfinished));
     }
 
-    GarbageCollection garbageCollection(MemoryStore through, String... running) {
+    public GarbageCollection garbageCollection(MemoryStore through, String... running) {
         return new GarbageCollection(context(), through, LOCATION, cache, jobs(running), new RecordingControl());
     }
 
     /** Returns a store that does not return an object, though it exists, until somebody replaces it. */
-    MemoryStore refusingToRead(String object) {
+    public MemoryStore refusingToRead(String object) {
         AtomicBoolean replaced = new AtomicBoolean();
         MemoryStore refusing = store.newClient();
         refusing.setHook(new MemoryStore.Hook() {
@@ -174,19 +175,19 @@ final class TestLocation {
     }
 
     /** Knows some running jobs. All others have ended. */
-    static Function<String, WriterState> jobs(String... running) {
+    public static Function<String, WriterState> jobs(String... running) {
         return job -> Set.of(running).contains(job) ? WriterState.RUNNING : WriterState.ENDED;
     }
 
-    VerificationResult verify(String id) throws Exception {
+    public VerificationResult verify(String id) throws Exception {
         return new Verification(context(), store.newClient(), new RecordingControl()).run(new BackupId(id));
     }
 
-    BackupCatalog catalog() {
+    public BackupCatalog catalog() {
         return new BackupCatalog(context(), Optional.empty(), store, LOCATION, new CatalogCache());
     }
 
-    List<String> listedIds() throws Exception {
+    public List<String> listedIds() throws Exception {
         return catalog().list(1_000, Optional.empty()).backups().stream()
                 .map(entry -> entry.id().value())
                 .toList();
@@ -196,41 +197,41 @@ final class TestLocation {
      * Returns all stored objects, except entries of the {@link WriterIndex}, which outlive their backups. Two results are equal only if
      * nothing was written between them.
      */
-    List<StoredObject> allObjects() throws IOException {
+    public List<StoredObject> allObjects() throws IOException {
         return store.newClient().list("", "", PAGE).stream()
                 .filter(object -> WriterIndex.Entry.parse(object.name()).isEmpty())
                 .toList();
     }
 
-    List<String> names() throws IOException {
+    public List<String> names() throws IOException {
         return allObjects().stream().map(object -> object.name().value()).toList();
     }
 
-    int unfinished() throws IOException {
+    public int unfinished() throws IOException {
         return store.newClient().removeUnfinished("", true);
     }
 
-    byte[] content(String name) throws IOException {
+    public byte[] content(String name) throws IOException {
         Optional<InputStream> found = store.newClient().read(new ObjectName(name));
         try (InputStream in = found.orElseThrow()) {
             return in.readAllBytes();
         }
     }
 
-    void write(String name, byte[] content) throws IOException {
+    public void write(String name, byte[] content) throws IOException {
         store.newClient().replace(new ObjectName(name), content);
     }
 
     /** Returns the text of the manifest. */
-    String manifest(String id) throws IOException {
+    public String manifest(String id) throws IOException {
         return new String(content(manifestName(id)), UTF_8);
     }
 
-    static String manifestName(String id) {
+    public static String manifestName(String id) {
         return new BackupNames(new BackupId(id)).manifest().value();
     }
 
-    static String lockName(String id) {
+    public static String lockName(String id) {
         return new BackupNames(new BackupId(id)).lock().value();
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.names.BackupId;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -2,6 +2,10 @@ package dev.outrigger.backup.internal.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.time.Instant;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.transfer.RestoreContext;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.MemoryPlanStore;
-import dev.outrigger.backup.internal.manifest.BackupId;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;

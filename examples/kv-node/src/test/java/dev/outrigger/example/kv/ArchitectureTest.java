@@ -46,47 +46,57 @@ class ArchitectureTest {
     /** Each package below {@code dev.outrigger}, and the packages that may use it. A commit that adds a user gives the reason. */
     private static final String USERS = """
             accesslog: netty netty.internal.server ops.admin
-            backup.internal.archive: backup backup.internal.cluster backup.internal.create backup.internal.maintenance \
-                backup.internal.manifest backup.internal.restore backup.internal.transfer
+            backup.internal.archive: backup backup.internal.context backup.internal.create backup.internal.maintenance \
+                backup.internal.manifest backup.internal.repository backup.internal.restore
             backup.internal.cluster: backup
-            backup.internal.create: backup.internal.cluster backup.internal.jobs
+            backup.internal.context: backup backup.internal.cluster backup.internal.create backup.internal.jobs backup.internal.maintenance \
+                backup.internal.repository backup.internal.restore
+            backup.internal.create: backup backup.internal.cluster backup.internal.jobs
             backup.internal.disk: backup.internal.archive backup.store
             backup.internal.host: backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create \
                 backup.internal.jobs backup.internal.restore
             backup.internal.jobs: backup backup.internal.cluster
             backup.internal.maintenance: backup backup.internal.jobs
-            backup.internal.manifest: backup backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.restore backup.internal.transfer
-            backup.internal.restore: backup backup.internal.cluster backup.internal.jobs backup.internal.maintenance
+            backup.internal.manifest: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.jobs \
+                backup.internal.maintenance backup.internal.repository backup.internal.restore
+            backup.internal.names: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.jobs \
+                backup.internal.maintenance backup.internal.manifest backup.internal.repository backup.internal.restore
+            backup.internal.repository: backup.internal.cluster backup.internal.create backup.internal.jobs backup.internal.maintenance \
+                backup.internal.restore
+            backup.internal.restore: backup backup.internal.cluster backup.internal.jobs
             backup.internal.task: backup backup.internal.cluster backup.internal.jobs
-            backup.internal.transfer: backup backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.restore
             backup.location: backup
             backup.peer: backup
-            backup.spi: backup backup.location backup.peer backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.manifest backup.internal.restore backup.internal.transfer \
-                backup.internal.host backup.store
-            backup.store: backup backup.internal.cluster backup.internal.create backup.internal.host backup.internal.jobs backup.internal.maintenance \
-                backup.internal.manifest backup.internal.restore backup.internal.transfer backup.spi
-            cluster: backup backup.peer backup.internal.cluster backup.internal.restore backup.spi cluster.internal netty ops ops.cluster ops.health
+            backup.spi: backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.context \
+                backup.internal.create backup.internal.host backup.internal.jobs backup.internal.maintenance backup.internal.manifest \
+                backup.internal.names backup.internal.repository backup.internal.restore backup.location backup.peer backup.store
+            backup.store: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.host \
+                backup.internal.jobs backup.internal.maintenance backup.internal.manifest backup.internal.names backup.internal.repository \
+                backup.internal.restore backup.spi
+            cluster: backup backup.internal.cluster backup.internal.restore backup.peer backup.spi cluster.internal netty ops ops.cluster \
+                ops.health
             cluster.internal: cluster netty ops.cluster ops.health
-            concurrent: backup backup.internal.cluster backup.internal.jobs file.internal health.internal ops.health secrets backup.internal.task
+            concurrent: backup backup.internal.cluster backup.internal.jobs backup.internal.task file.internal health.internal ops.health \
+                secrets
             file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
-            file.internal: backup.directory backup.internal.restore backup.store http.auth netty netty.internal.server netty.internal.tls \
-                ops.health secrets backup.internal.task
+            file.internal: backup.directory backup.internal.restore backup.internal.task backup.store http.auth netty netty.internal.server \
+                netty.internal.tls ops.health secrets
             health: backup backup.internal.jobs cluster cluster.internal health.internal netty ops ops.admin ops.health
             health.internal: cluster.internal health netty ops.admin ops.cluster ops.health
             http: backup backup.internal.cluster backup.internal.jobs http.auth http.internal netty netty.internal.dispatch \
                 netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.scrape
             http.auth: http netty
-            http.internal: backup backup.internal.jobs http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health ops.scrape
+            http.internal: backup backup.internal.jobs http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health \
+                ops.scrape
             json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.manifest backup.internal.restore cluster.internal http http.internal openapi \
-                ops.admin ops.cluster ops.health ops.scrape schema secrets task backup.internal.task
+                backup.internal.maintenance backup.internal.manifest backup.internal.repository backup.internal.restore backup.internal.task \
+                cluster.internal http http.internal openapi ops.admin ops.cluster ops.health ops.scrape schema secrets task
             library: backup netty
-            log: accesslog backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.restore backup.internal.transfer backup.store cluster.internal concurrent file.internal health.internal metrics metrics.internal netty netty.internal.dispatch \
-                netty.internal.server ops ops.admin ops.cluster ops.health ops.scrape secrets settings netty.internal.tls backup.internal.task
+            log: accesslog backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.context \
+                backup.internal.create backup.internal.jobs backup.internal.maintenance backup.internal.restore backup.internal.task \
+                backup.store cluster.internal concurrent file.internal health.internal metrics metrics.internal netty \
+                netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster ops.health ops.scrape secrets \
+                settings
             metrics: backup backup.internal.jobs metrics.internal netty ops ops.admin ops.cluster ops.health ops.scrape
             metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape
             netty: netty.internal.server
@@ -95,21 +105,21 @@ class ArchitectureTest {
             netty.internal.server: netty
             netty.internal.tls: netty netty.internal.http1 netty.internal.server
             openapi: netty ops.admin
-            ops: library backup backup.internal.cluster backup.internal.jobs netty netty.internal.server ops.admin ops.cluster \
-                ops.health ops.scrape
+            ops: backup backup.internal.cluster backup.internal.jobs library netty netty.internal.server ops.admin ops.cluster ops.health \
+                ops.scrape
             ops.admin: netty
             ops.cluster: netty
             ops.health: netty
             ops.scrape: netty
             schema: http
-            secrets: backup.peer backup.internal.cluster cluster cluster.internal netty ops.admin
+            secrets: backup.internal.cluster backup.peer cluster cluster.internal netty ops.admin
             settings: backup netty
             shard: cluster.internal health.internal netty ops.cluster ops.health
             shard.internal: backup.internal.manifest backup.spi cluster cluster.internal ops.cluster ops.health
             task: backup backup.internal.cluster backup.internal.jobs backup.internal.task
             task.internal: backup.internal.task task
-            text: backup.internal.jobs http.internal ops.admin ops.cluster ops.health settings \
-                file http.auth json netty netty.internal.tls secrets
+            text: backup.internal.jobs file http.auth http.internal json netty netty.internal.tls ops.admin ops.cluster ops.health secrets \
+                settings
             """;
 
     @Test

@@ -1,0 +1,54 @@
+package dev.outrigger.backup.internal.context;
+
+import dev.outrigger.backup.internal.archive.Compression;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.spi.BackupSource;
+import dev.outrigger.backup.spi.Throttle;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.random.RandomGenerator;
+
+/**
+ * The node, and the settings by which it writes, verifies and deletes backups.
+ *
+ * @param nodeId names the node in manifests and locks
+ * @param writer whose backups the node makes: its own, or those of its cluster
+ * @param bootId names this run of the node's process
+ * @param product the product whose data is backed up
+ * @param source the tables to back up
+ * @param signer signs manifests and verifies their signatures
+ * @param throttle limits the transfer rate
+ * @param parallelShards how many shards are written or verified at once; 0 if the thread of the job does it, which nobody may interrupt
+ *     then
+ * @param compression of the archives; its workers are used only for tables with one shard
+ * @param clock the timestamps of tombstones; decides nothing
+ * @param random makes names that nobody else uses; safe for use by many threads
+ */
+public record BackupContext(
+        String nodeId,
+        WriterName writer,
+        String bootId,
+        Product product,
+        BackupSource source,
+        ManifestSigner signer,
+        Throttle throttle,
+        int parallelShards,
+        Compression compression,
+        InstantSource clock,
+        RandomGenerator random) {
+
+    /** @throws IllegalArgumentException if {@code parallelShards} is negative */
+    public BackupContext {
+        if (parallelShards < 0) {
+            throw new IllegalArgumentException("parallel shards: " + parallelShards + " (expected: >= 0)");
+        }
+    }
+
+    /** Returns 32 random hexadecimal digits. */
+    public String newToken() {
+        HexFormat digits = HexFormat.of();
+        return digits.toHexDigits(random.nextLong()) + digits.toHexDigits(random.nextLong());
+    }
+}

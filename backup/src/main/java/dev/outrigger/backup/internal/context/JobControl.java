@@ -1,0 +1,39 @@
+package dev.outrigger.backup.internal.context;
+
+/**
+ * Reports the progress of a running job, and tells the job when to stop. Safe for use by many threads. Cheap enough to be called for each
+ * piece of data. Methods that are not overridden do nothing.
+ */
+public interface JobControl {
+
+    /** For work that a request does itself, without a job. */
+    JobControl NONE = new JobControl() {};
+
+    /** Announces the size of the whole job, in all its phases, as soon as it is known. */
+    default void total(long bytes, int shards) {}
+
+    /** Begins a phase of the job: its name in a few words, and its size. All that earlier phases have left counts as done. */
+    default void phase(String name, long bytes, int shards) {}
+
+    /** Announces that the current phase has more bytes than were known when it began. */
+    default void extend(long bytes) {}
+
+    /** Announces how much of the current phase remains, because an earlier attempt has done the rest. */
+    default void remaining(long bytes, int shards) {}
+
+    /** Adds to the count of transferred bytes. */
+    default void transferred(long bytes) {}
+
+    /** Adds one to the count of completed shards. */
+    default void shardDone() {}
+
+    /** Writes a line to the job's log. */
+    default void log(String line) {}
+
+    /**
+     * Throws if the job must stop.
+     *
+     * @throws JobStoppedException with the reason
+     */
+    default void throwIfStopped() {}
+}

@@ -1,0 +1,63 @@
+package dev.outrigger.backup.internal.context;
+
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.spi.TableName;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Thrown when a request is rejected and nothing was changed. The message is for clients. */
+public final class RejectedRequestException extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Why a request is rejected. */
+    public enum Reason {
+        /** The request is malformed. */
+        MALFORMED,
+        /** The location is not allowed. */
+        NOT_ALLOWED,
+        /** Something that the request needs does not exist. */
+        NOT_FOUND,
+        /** The result exists already, or is being created. */
+        CONFLICT,
+        /** Something that the request needs is damaged, or has a wrong signature. */
+        UNUSABLE,
+        /** The store lacks a capability that the request needs. */
+        UNSUPPORTED,
+        /** There is not enough space. */
+        NO_SPACE
+    }
+
+    private static final int MAX_TABLES_SHOWN = 10;
+
+    private final Reason reason;
+
+    /** Creates an exception with the reason, and a message for clients. */
+    public RejectedRequestException(Reason reason, String message) {
+        super(message);
+        this.reason = reason;
+    }
+
+    /** Returns the rejection of an id that no backup at the location has. */
+    public static RejectedRequestException noBackup(BackupId id) {
+        return new RejectedRequestException(
+                Reason.NOT_FOUND,
+                "backup_id: '" + id.clientId() + "' (expected: a backup that is there). GET /backups lists them");
+    }
+
+    /** Returns the rejection of an unknown table, which names the first known ones. */
+    public static RejectedRequestException noTable(
+            Reason reason, TableName table, String expected, Stream<TableName> known) {
+        List<String> names = known.map(TableName::value).sorted().toList();
+        String shown = String.join(", ", names.subList(0, Math.min(names.size(), MAX_TABLES_SHOWN)));
+        return new RejectedRequestException(
+                reason,
+                "table: '" + table + "' (expected: one " + expected + "). Tables: " + (names.isEmpty() ? "none" : shown)
+                        + (names.size() > MAX_TABLES_SHOWN ? " and more" : ""));
+    }
+
+    /** Returns why the request is rejected. */
+    public Reason reason() {
+        return reason;
+    }
+}

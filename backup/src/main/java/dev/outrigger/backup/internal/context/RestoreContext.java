@@ -1,0 +1,65 @@
+package dev.outrigger.backup.internal.context;
+
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.backup.spi.RestoreTarget;
+import dev.outrigger.backup.spi.Throttle;
+
+/**
+ * The node that tables are restored to, and the settings of restores.
+ *
+ * @param product the name of the product whose backups are accepted
+ * @param target puts restored tables in place
+ * @param plans stores the plans of restores
+ * @param signer verifies the signatures of manifests
+ * @param throttle limits the transfer rate
+ * @param parallelShards how many shards are fetched at once; 1 or more
+ * @param damageListener receives the damage that a restore finds
+ * @param priority has rehearsals give way to restores
+ */
+public record RestoreContext(
+        String product,
+        RestoreTarget target,
+        PlanStore plans,
+        ManifestSigner signer,
+        Throttle throttle,
+        int parallelShards,
+        DamageListener damageListener,
+        RestorePriority priority) {
+
+    /** @throws IllegalArgumentException if {@code parallelShards} is less than 1 */
+    public RestoreContext {
+        if (parallelShards < 1) {
+            throw new IllegalArgumentException("parallel shards: " + parallelShards + " (expected: >= 1)");
+        }
+    }
+
+    /** Returns the settings of a rehearsal, which stops when a restore needs the node. */
+    public RestoreContext forRehearsal() {
+        Throttle stopping = bytes -> {
+            priority.throwIfRestoring();
+            return throttle.delay(bytes);
+        };
+        return new RestoreContext(product, target, plans, signer, stopping, parallelShards, damageListener, priority);
+    }
+
+    /**
+     * Checks that a restore can stage so many bytes. If not, first waits for stopped rehearsals to remove their files.
+     *
+     * @throws RejectedRequestException with {@code NO_SPACE} if there is not enough space
+     * @throws Exception if the host does not know it
+     */
+    public void requireSpace(long needed) throws Exception {
+        long usable = target.usableBytes();
+        if (usable < needed && priority.isRehearsing()) {
+            priority.awaitRehearsals();
+            usable = target.usableBytes();
+        }
+        if (usable < needed) {
+            throw new RejectedRequestException(
+                    RejectedRequestException.Reason.NO_SPACE,
+                    "space: " + usable + " bytes here (expected: >= " + needed
+                            + "). Free space on this node, or name fewer tables in table_names");
+        }
+    }
+}

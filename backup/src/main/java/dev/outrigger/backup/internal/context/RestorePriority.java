@@ -1,0 +1,60 @@
+package dev.outrigger.backup.internal.context;
+
+import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Has rehearsals give way to restores on this node. A rehearsal stops and removes its files as soon as a restore is requested or downloads a
+ * table. Safe for use by many threads.
+ */
+public final class RestorePriority {
+
+    /** To remove a large table takes some seconds. A host that is opening one can take longer, and cannot be interrupted. */
+    private static final long MAX_WAIT_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private int restores; // guarded by this
+    private int rehearsals; // guarded by this
+
+    public synchronized void restoreBegins() {
+        restores++;
+    }
+
+    public synchronized void restoreEnds() {
+        restores--;
+        notifyAll();
+    }
+
+    /** Records that a rehearsal can have files on this node. */
+    public synchronized void rehearsalBegins() {
+        rehearsals++;
+    }
+
+    /** Records that the files of a rehearsal are removed. */
+    public synchronized void rehearsalEnds() {
+        rehearsals--;
+        notifyAll();
+    }
+
+    /** Tells whether a rehearsal can have files on this node. */
+    public synchronized boolean isRehearsing() {
+        return rehearsals > 0;
+    }
+
+    /** Stops a rehearsal if a restore needs the node. */
+    public synchronized void throwIfRestoring() {
+        if (restores > 0) {
+            throw new JobStoppedException(Reason.RESTORING);
+        }
+    }
+
+    /** Waits until stopped rehearsals have removed their files, or have taken too long for that. */
+    synchronized void awaitRehearsals() throws InterruptedException {
+        long end = System.nanoTime() + MAX_WAIT_NANOS;
+        long left = MAX_WAIT_NANOS;
+        while (restores > 0 && rehearsals > 0 && left > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+            left = end - System.nanoTime();
+        }
+    }
+}

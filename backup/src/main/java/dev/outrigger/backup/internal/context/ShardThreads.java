@@ -1,0 +1,180 @@
+package dev.outrigger.backup.internal.context;
+
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Processes several shards at once, on daemon threads that end with the call.
+ *
+ * <p>After a failure, no further shard is started. Shards that were started run to their end, because an interrupt would close the host's
+ * files.
+ */
+public final class ShardThreads {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final String name;
+    private final int count;
+
+    /**
+     * Creates no thread yet.
+     *
+     * @param name of the work; the threads are called {@code outrigger-<name>-N}
+     * @param count how many threads at most; 0 if the caller runs the work itself, which nobody may interrupt then
+     */
+    public ShardThreads(String name, int count) {
+        this.name = name;
+        this.count = count;
+    }
+
+    /**
+     * Runs all calls for which only the store can fail.
+     *
+     * @return the results, in the order of the calls
+     * @throws IOException if the store failed, or a thread was interrupted
+     */
+    public <T> List<T> runIo(List<? extends Callable<T>> work) throws IOException {
+        try {
+            return run(work);
+        } catch (IOException | RuntimeException e) {
+            throw e;
+        } catch (InterruptedException e) {
+            throw Interrupts.toIoException(e);
+        } catch (Exception e) {
+            throw new IllegalStateException("unexpected failure", e);
+        }
+    }
+
+    /**
+     * Runs all calls.
+     *
+     * @return the results, in the order of the calls
+     * @throws Exception the first failure, with the other failures suppressed; an {@link InterruptedIOException} if the caller was
+     *     interrupted
+     */
+    public <T> List<T> run(List<? extends Callable<T>> work) throws Exception {
+        if (work.isEmpty()) {
+            return List.of();
+        }
+        return count == 0 ? runHere(work) : runOnThreads(work);
+    }
+
+    private static <T> List<T> runHere(List<? extends Callable<T>> work) throws Exception {
+        List<T> results = new ArrayList<>();
+        for (Callable<T> call : work) {
+            results.add(call.call());
+        }
+        return results;
+    }
+
+    private <T> List<T> runOnThreads(List<? extends Callable<T>> work) throws Exception {
+        int size = Math.min(count, work.size());
+        AtomicInteger number = new AtomicInteger();
+        ExecutorService threads =
+                new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+                    Thread thread = new Thread(task, "outrigger-" + name + "-" + number.incrementAndGet());
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        Failures failures = new Failures();
+        List<Future<T>> started = new ArrayList<>();
+        try {
+            for (Callable<T> call : work) {
+                started.add(threads.submit(() -> failures.callUnlessFailed(call)));
+            }
+        } catch (RuntimeException | Error e) {
+            failures.add(e); // No thread could be created. The existing threads still have to end.
+        }
+        threads.shutdown();
+        awaitEnd(threads, failures);
+        failures.throwFirst();
+        List<T> results = new ArrayList<>();
+        for (Future<T> call : started) {
+            results.add(result(call));
+        }
+        return results;
+    }
+
+    private static <T> T result(Future<T> call) throws InterruptedException {
+        try {
+            return call.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a failure that was not recorded", e);
+        }
+    }
+
+    /** Waits for every thread, even if interrupted: the caller releases the snapshot or the files that the threads use. */
+    private static void awaitEnd(ExecutorService threads, Failures failures) {
+        boolean interrupted = false;
+        while (true) {
+            try {
+                if (threads.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS)) {
+                    break;
+                }
+            } catch (InterruptedException e) {
+                interrupted = true;
+                failures.add(new InterruptedIOException("interrupted"));
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The failures, in the order in which they happened. */
+    private static final class Failures {
+
+        private final List<Throwable> failures = new ArrayList<>(); // guarded by this
+
+        <T> T callUnlessFailed(Callable<T> call) throws Exception {
+            if (hasFailed()) {
+                throw new InterruptedIOException("another shard has failed");
+            }
+            try {
+                return call.call();
+            } catch (Exception | Error e) {
+                add(e);
+                throw e;
+            }
+        }
+
+        private synchronized boolean hasFailed() {
+            return !failures.isEmpty();
+        }
+
+        synchronized void add(Throwable failure) {
+            failures.add(failure);
+        }
+
+        @SuppressWarnings("ReferenceEquality") // compares identity on purpose
+        synchronized void throwFirst() throws Exception {
+            if (failures.isEmpty()) {
+                return;
+            }
+            Throwable first = failures.get(0);
+            // Several threads may throw the same exception, and an exception cannot suppress itself.
+            failures.stream().filter(other -> other != first).forEach(first::addSuppressed);
+            // The next attempt may have memory, and continues with what is complete.
+            if (first instanceof OutOfMemoryError) {
+                LOG.warn("There is no memory, or no thread, for the data of a shard", first);
+                throw new StoreException("there is no memory for the data of a shard", first);
+            }
+            if (first instanceof Error error) {
+                throw error;
+            }
+            throw (Exception) first;
+        }
+    }
+}

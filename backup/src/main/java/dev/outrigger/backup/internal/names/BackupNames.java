@@ -1,0 +1,109 @@
+package dev.outrigger.backup.internal.names;
+
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The names of a backup's files.
+ *
+ * <p>Ids and table names may contain dashes, so only the names of manifests and locks are parsed, for the id, and those of {@linkplain
+ * VerificationName verification results}. To find the files of a backup, read its manifest or its lock.
+ *
+ * @param id of the backup
+ * @param suffix of the names of data files; empty, or random if the names without it may have been used: {@code ~k3x9q1}
+ */
+public record BackupNames(BackupId id, String suffix) {
+
+    private static final String MANIFEST_SUFFIX = "-cluster-metadata.json";
+    private static final String LOCK_SUFFIX = "-cluster-inprogress.json";
+
+    /** Begins with a letter, so that it differs from the end of an id that is used again. */
+    static final String SUFFIX = "(~[a-z][0-9a-z]{5})?";
+
+    private static final Pattern SUFFIX_PATTERN = Pattern.compile(SUFFIX);
+
+    private static final Pattern DATA_FILE = Pattern.compile(".*?" + SUFFIX + "(\\.tar\\.zst|-metadata\\.json)");
+
+    /** @throws IllegalArgumentException if the suffix is malformed */
+    public BackupNames {
+        if (!suffix.isEmpty() && !SUFFIX_PATTERN.matcher(suffix).matches()) {
+            throw new IllegalArgumentException("suffix: '" + suffix + "' (expected: " + SUFFIX + ")");
+        }
+    }
+
+    /** Returns the names without a suffix. */
+    public BackupNames(BackupId id) {
+        this(id, "");
+    }
+
+    /** Returns the names with the suffix that the name of a data file has. */
+    public BackupNames withSuffixOf(String file) {
+        if (file.indexOf('~') < 0) {
+            return new BackupNames(id);
+        }
+        Matcher matcher = DATA_FILE.matcher(file);
+        return new BackupNames(id, matcher.matches() && matcher.group(1) != null ? matcher.group(1) : "");
+    }
+
+    /** Returns names of data files that nobody has used, with a random suffix. */
+    public BackupNames withNewSuffix(RandomGenerator random) {
+        StringBuilder text = new StringBuilder("~").append((char) ('a' + random.nextInt(26)));
+        while (text.length() < 7) {
+            text.append(Character.forDigit(random.nextInt(36), 36));
+        }
+        return new BackupNames(id, text.toString());
+    }
+
+    /** Returns the name of the manifest. A backup exists if its manifest exists. */
+    public ObjectName manifest() {
+        return new ObjectName(id + MANIFEST_SUFFIX);
+    }
+
+    /** Returns the name of the lock, which exists while the backup is being written. */
+    public ObjectName lock() {
+        return new ObjectName(id + LOCK_SUFFIX);
+    }
+
+    /** Returns how the names of all markers and verification results of a backup begin. Those of other backups may do so, too. */
+    public static String recordPrefix(BackupId id) {
+        return id + "-cluster-";
+    }
+
+    /** Returns the name of a table's metadata. */
+    public ObjectName metadata(TableName table) {
+        return new ObjectName(table.encoded() + "-" + id + suffix + "-metadata.json");
+    }
+
+    /** Returns the name of a shard's archive. */
+    public ObjectName shard(TableName table, int shard) {
+        return new ObjectName("shard-" + shard + "-" + table.encoded() + "-" + id + suffix + ".tar.zst");
+    }
+
+    /** Returns the id of the backup if a file is a manifest. */
+    public static Optional<BackupId> idOfManifest(ObjectName name) {
+        return idBefore(MANIFEST_SUFFIX, name);
+    }
+
+    /** Returns the id of the backup if a file is a lock. */
+    public static Optional<BackupId> idOfLock(ObjectName name) {
+        return idBefore(LOCK_SUFFIX, name);
+    }
+
+    private static Optional<BackupId> idBefore(String suffix, ObjectName name) {
+        String text = name.value();
+        return text.endsWith(suffix) ? parseId(text.substring(0, text.length() - suffix.length())) : Optional.empty();
+    }
+
+    /** Returns the id that begins the name of a file; empty if it is none. */
+    static Optional<BackupId> parseId(String text) {
+        try {
+            return Optional.of(new BackupId(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // not written by this library
+        }
+    }
+}

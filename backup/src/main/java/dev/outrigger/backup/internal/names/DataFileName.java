@@ -1,0 +1,49 @@
+package dev.outrigger.backup.internal.names;
+
+import dev.outrigger.backup.store.ObjectName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The name of an archive or of a table's metadata. The name does not tell which backup owns the file: {@code shard-0-a-b-c.tar.zst} can
+ * belong to table {@code a-b} in backup {@code c}, or to table {@code a} in backup {@code b-c}.
+ *
+ * @param stem table and backup id, separated by a dash
+ */
+public record DataFileName(String stem) {
+
+    private static final Pattern ARCHIVE = Pattern.compile("shard-[0-9]+-(.+?)" + BackupNames.SUFFIX + "\\.tar\\.zst");
+    private static final Pattern METADATA = Pattern.compile("(.+?)" + BackupNames.SUFFIX + "-metadata\\.json");
+
+    /** Parses the name of an archive or of a table's metadata; empty for other files. */
+    public static Optional<DataFileName> of(ObjectName name) {
+        String text = name.value();
+        if (text.endsWith(".tar.zst")) {
+            Matcher archive = ARCHIVE.matcher(text);
+            return archive.matches() ? Optional.of(new DataFileName(archive.group(1))) : Optional.empty();
+        }
+        if (!text.endsWith("-metadata.json")) {
+            return Optional.empty();
+        }
+        Matcher metadata = METADATA.matcher(text);
+        return metadata.matches() && BackupNames.idOfManifest(name).isEmpty()
+                ? Optional.of(new DataFileName(metadata.group(1)))
+                : Optional.empty();
+    }
+
+    /** Returns every id that the backup of this file can have. */
+    public List<BackupId> possibleIds() {
+        List<BackupId> ids = new ArrayList<>();
+        for (int dash = stem.indexOf('-', 1); dash >= 0; dash = stem.indexOf('-', dash + 1)) {
+            try {
+                ids.add(new BackupId(stem.substring(dash + 1)));
+            } catch (IllegalArgumentException e) {
+                // No id begins here.
+            }
+        }
+        return ids;
+    }
+}

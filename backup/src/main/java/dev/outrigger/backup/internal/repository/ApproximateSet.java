@@ -1,0 +1,85 @@
+package dev.outrigger.backup.internal.repository;
+
+/**
+ * A set of names in at most 8 MiB of memory, whatever their number. Like a Bloom filter, it may take a name for one that it contains, but never
+ * misses one. Stores a hash of each name. If there are more than half a million, the set
+ * stores every second one only, then every fourth, and so on; of the others it does not know whether it contains them. Used by one thread.
+ */
+final class ApproximateSet {
+
+    private static final int MAX_SLOTS = 1 << 20;
+    private static final long EMPTY = 0;
+
+    private final long seed;
+    private long[] slots = new long[1 << 10];
+    private int size;
+
+    /** Only hashes without any of these bits are stored. */
+    private long skipped;
+
+    /** @param seed decides which names are left out if there are too many */
+    ApproximateSet(long seed) {
+        this.seed = seed;
+    }
+
+    void add(String name) {
+        add(hash(name));
+    }
+
+    private void add(long hash) {
+        if ((hash & skipped) != 0) {
+            return;
+        }
+        int slot = slotOf(hash);
+        if (slots[slot] == EMPTY) {
+            slots[slot] = hash;
+            size++;
+            if (size > slots.length / 2) {
+                makeSpace();
+            }
+        }
+    }
+
+    /** Returns false only if the name was certainly not added. */
+    boolean mayContain(String name) {
+        long hash = hash(name);
+        return (hash & skipped) != 0 || slots[slotOf(hash)] != EMPTY;
+    }
+
+    private void makeSpace() {
+        long[] all = slots;
+        if (all.length < MAX_SLOTS) {
+            slots = new long[2 * all.length];
+        } else {
+            slots = new long[all.length];
+            skipped = 2 * skipped + 1;
+        }
+        size = 0;
+        for (long hash : all) {
+            if (hash != EMPTY) {
+                add(hash);
+            }
+        }
+    }
+
+    /** Returns the slot that has the hash, or the free one for it. Its number comes from other bits than those that skip hashes. */
+    private int slotOf(long hash) {
+        int slot = (int) (hash >>> 32) & (slots.length - 1);
+        while (slots[slot] != EMPTY && slots[slot] != hash) {
+            slot = (slot + 1) & (slots.length - 1);
+        }
+        return slot;
+    }
+
+    /** Returns the 64-bit FNV-1a hash of the characters, with its bits mixed as in SplitMix64. */
+    private long hash(String name) {
+        long hash = 0xcbf29ce484222325L ^ seed;
+        for (int i = 0; i < name.length(); i++) {
+            hash = (hash ^ name.charAt(i)) * 0x100000001b3L;
+        }
+        hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
+        hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
+        hash ^= hash >>> 31;
+        return hash == EMPTY ? 1L << 63 : hash;
+    }
+}

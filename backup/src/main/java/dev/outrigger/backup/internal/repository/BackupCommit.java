@@ -1,0 +1,153 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestCodec;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreCapabilities;
+import java.io.IOException;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Commits, aborts and deletes a backup by writing its manifest. Who writes it first decides for ever whether there is a backup, because the
+ * name of the manifest never becomes free again:
+ *
+ * <pre>
+ *   free ──commit──► manifest ──delete──► tombstone "deleting" ──finishDeletion──► tombstone "deleted"
+ *     └────abort────► tombstone "aborted"
+ * </pre>
+ *
+ * <p>So a process that was paused for any time between two steps can do no harm: it finds the name taken, or repeats a step. Files of a
+ * backup are removed only when the name is taken, and only those that the manifest does not name. Used by one thread at a time.
+ */
+public final class BackupCommit {
+
+    private final BackupContext context;
+    private final BackupId id;
+    private final ObjectStore store;
+    private final ManifestCodec codec;
+    private final StoredManifests manifests;
+
+    /** @param store at the location of the backup; left open */
+    public BackupCommit(BackupContext context, BackupId id, ObjectStore store) {
+        this.context = context;
+        this.id = id;
+        this.store = store;
+        this.codec = context.signer().codec();
+        this.manifests = new StoredManifests(store, context.signer());
+    }
+
+    /**
+     * Reads the manifest or tombstone that has the name.
+     *
+     * @throws BadManifestException if the document is malformed, or its signature is wrong
+     */
+    public Optional<Manifest> read() throws IOException, BadManifestException {
+        return manifests.read(id);
+    }
+
+    /** Does the same as {@link StoredManifests#readOrMalformed}. */
+    public Optional<Manifest> readOrMalformed() throws IOException, BadManifestException {
+        return manifests.readOrMalformed(id);
+    }
+
+    /**
+     * Checks that a manifest can be read again.
+     *
+     * @throws BadManifestException if not, because it is too large or the host provided invalid values
+     */
+    public void requireReadable(Manifest manifest) throws BadManifestException {
+        codec.decode(codec.encode(manifest), id);
+    }
+
+    /**
+     * Commits a backup with one conditional write, unless the name is taken. If the response is lost, reads what has the name.
+     *
+     * @return the manifest or tombstone that has the name now
+     * @throws BadManifestException if what has the name is unreadable
+     * @throws IOException if it is unknown who has the name; the next attempt finds out
+     */
+    public Manifest commit(Manifest manifest) throws IOException, BadManifestException {
+        try {
+            store.putIfAbsent(new BackupNames(id).manifest(), codec.encode(manifest));
+            return manifest;
+        } catch (IOException e) {
+            Optional<Manifest> found = read();
+            if (found.isEmpty()) {
+                throw e;
+            }
+            return found.get();
+        }
+    }
+
+    /**
+     * Prevents that the backup is ever committed, unless it is already.
+     *
+     * @return the manifest or tombstone that has the name now
+     */
+    public Manifest abort() throws IOException, BadManifestException {
+        return commit(tombstone(ManifestStatus.ABORTED));
+    }
+
+    /** Deletes the backup, with one write. The tombstone lists the same files. */
+    public void delete(Manifest manifest) throws IOException {
+        replace(manifest.withStatus(ManifestStatus.DELETING));
+    }
+
+    /**
+     * Deletes a backup whose manifest is unreadable. If only the signature is wrong, the tombstone keeps the list of files, which cannot name
+     * files of another backup. Otherwise the list is empty. An existing tombstone is signed again.
+     */
+    public void deleteUnreadable() throws IOException {
+        Optional<Manifest> unsigned;
+        try {
+            unsigned = new StoredManifests(store, ManifestSigner.NONE).readOrMalformed(id);
+        } catch (BadManifestException e) {
+            unsigned = Optional.empty();
+        }
+        replace(unsigned.map(found -> found.status().isBackup() ? found.withStatus(ManifestStatus.DELETING) : found)
+                .orElseGet(() -> tombstone(ManifestStatus.DELETING)));
+    }
+
+    /** Records that all files of the deleted backup are removed. */
+    public void finishDeletion() throws IOException {
+        replace(tombstone(ManifestStatus.DELETED));
+    }
+
+    /** Signs a tombstone that is only accepted as long as this host accepts unsigned manifests. */
+    public void signTombstone() throws IOException {
+        Optional<ManifestSigner> later = context.signer().rejectingUnsigned();
+        if (later.isPresent()) {
+            try {
+                new StoredManifests(store, later.get()).read(id);
+            } catch (BadManifestException e) {
+                deleteUnreadable();
+            }
+        }
+    }
+
+    private void replace(Manifest tombstone) throws IOException {
+        store.replace(new BackupNames(id).manifest(), codec.encode(tombstone));
+    }
+
+    /** Returns a tombstone without files, with a token that no writer has. */
+    public Manifest tombstone(ManifestStatus status) {
+        return new Manifest(
+                id,
+                context.clock().instant().truncatedTo(ChronoUnit.MILLIS),
+                Optional.empty(),
+                context.product(),
+                context.newToken(),
+                status,
+                new StoreCapabilities(false, false),
+                "",
+                List.of());
+    }
+}

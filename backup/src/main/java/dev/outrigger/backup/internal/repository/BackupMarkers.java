@@ -1,0 +1,222 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.manifest.BackupMarker;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.names.MarkerName.Kind;
+import dev.outrigger.backup.store.ObjectStore;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Prevents that a backup is deleted while it is being restored. Restore and deletion each write a marker first, and then look for that of the
+ * other, so at least one of them finds the other. A deletion happens only after a decision, which the first one writes who can:
+ *
+ * <pre>
+ *   restore:   marker ──► decides all open deletions: the backup stays ──► reads the manifest ──► … ──► removes the marker
+ *   deletion:  marker ──► finds no restore ──► decides: the backup is deleted ──► replaces the manifest
+ * </pre>
+ *
+ * <p>Time does not matter: a deletion that is paused anywhere for an hour finds the decision of a restore, and one that died hinders nobody.
+ * Safe for use by many threads, if its store is.
+ */
+public final class BackupMarkers {
+
+    private final ObjectStore store;
+
+    /** @param store at the location; left open */
+    public BackupMarkers(ObjectStore store) {
+        this.store = store;
+    }
+
+    /** Writes the marker of a restore, or replaces it. */
+    public void write(BackupMarker marker) throws IOException {
+        try {
+            store.replace(marker.name().file(), marker.encode());
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            // A garbage collection may have removed the unfinished file, as if a dead process had left it.
+            store.replace(marker.name().file(), marker.encode());
+        }
+    }
+
+    /**
+     * Stops all deletions of a backup that are not decided yet.
+     *
+     * @param restore whose marker is written
+     * @throws RejectedRequestException with {@code CONFLICT} if it is decided that the backup is deleted
+     * @throws IOException if the store fails
+     */
+    public void stopDeletions(BackupMarker restore) throws IOException, RejectedRequestException {
+        BackupId id = restore.name().id();
+        for (MarkerName deletion : list(id, Kind.DELETION)) {
+            BackupMarker decision = decide(deletion, restore);
+            if (!decision.isRestore()) {
+                throw conflict(id, "is being deleted", decision, "that nobody deletes");
+            }
+        }
+    }
+
+    /**
+     * Decides that a backup is deleted. Its manifest must be replaced next.
+     *
+     * @param check called when others can see the marker, before the decision
+     * @throws RejectedRequestException with {@code CONFLICT} if a restore uses the backup, or what the check throws
+     * @throws IOException if the store fails; it is unknown then whether the backup will be deleted
+     */
+    public void decideDeletion(BackupMarker deletion, Check check) throws IOException, RejectedRequestException {
+        write(deletion);
+        decideDeletion(deletion, restores(deletion.name().id()), check);
+    }
+
+    /**
+     * Does the same for a deletion whose marker is written.
+     *
+     * @param restores of the backup, read after that
+     */
+    public void decideDeletion(BackupMarker deletion, List<BackupMarker> restores, Check check)
+            throws IOException, RejectedRequestException {
+        try {
+            check.run();
+        } catch (RejectedRequestException e) {
+            remove(deletion.name());
+            throw e;
+        }
+        BackupId id = deletion.name().id();
+        BackupMarker decision = restores.isEmpty() ? decide(deletion.name(), deletion) : restores.get(0);
+        if (decision.isRestore()) {
+            remove(deletion.name());
+            remove(deletion.name().decision());
+            throw inUse(id, decision);
+        }
+    }
+
+    /** Checks whether a backup may be deleted. */
+    @FunctionalInterface
+    public interface Check {
+
+        /** Allows the deletion. */
+        Check NONE = () -> {};
+
+        /** Throws if the backup must stay. */
+        void run() throws IOException, RejectedRequestException;
+    }
+
+    /**
+     * Checks that no restore uses a backup now.
+     *
+     * @throws RejectedRequestException with {@code CONFLICT} if one does
+     */
+    public void requireUnused(BackupId id) throws IOException, RejectedRequestException {
+        List<BackupMarker> restores = restores(id);
+        if (!restores.isEmpty()) {
+            throw inUse(id, restores.get(0));
+        }
+    }
+
+    private static RejectedRequestException inUse(BackupId id, BackupMarker restore) {
+        return conflict(
+                id,
+                "is being restored",
+                restore,
+                "that no restore uses; wait, or if that node is gone, send DELETE /backups/" + id.clientId()
+                        + "/restores/{restore_id}");
+    }
+
+    /** Decides about a deletion, unless that has happened. Returns who has decided. */
+    private BackupMarker decide(MarkerName deletion, BackupMarker decider) throws IOException {
+        try {
+            store.putIfAbsent(deletion.decision().file(), decider.encode());
+            return decider;
+        } catch (IOException e) {
+            // The name is taken, or the response was lost.
+            return decision(deletion).orElseThrow(() -> e);
+        }
+    }
+
+    private Optional<BackupMarker> decision(MarkerName deletion) throws IOException {
+        Optional<byte[]> document = store.read(deletion.decision().file(), BackupMarker.MAX_BYTES);
+        if (document.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(BackupMarker.decode(document.get())
+                .orElseThrow(() -> new IOException(deletion.decision().file() + " is malformed")));
+    }
+
+    /** Tells whether it is decided that a deletion happens. */
+    public boolean isDecided(MarkerName deletion) throws IOException {
+        // A deletion that was given up removes its marker first. Its decision may reach the store long after that.
+        return decision(deletion).filter(decision -> !decision.isRestore()).isPresent()
+                && store.stat(deletion.file()).isPresent();
+    }
+
+    private static RejectedRequestException conflict(BackupId id, String state, BackupMarker user, String expected) {
+        return new RejectedRequestException(
+                Reason.CONFLICT,
+                "backup_id: '" + id.clientId() + "' " + state + " since " + user.since() + " by node " + user.node()
+                        + user.jobId().map(job -> ", job " + job).orElse("") + " (expected: one " + expected + ")");
+    }
+
+    /** Returns the restores that use a backup. */
+    public List<BackupMarker> restores(BackupId id) throws IOException {
+        return read(list(id, Kind.RESTORE));
+    }
+
+    /** Returns the restores that use some backups. */
+    public Map<BackupId, List<BackupMarker>> restores(Set<BackupId> ids) throws IOException {
+        return read(list(ids).stream()
+                        .filter(name -> name.kind() == Kind.RESTORE)
+                        .toList())
+                .stream()
+                .collect(Collectors.groupingBy(marker -> marker.name().id()));
+    }
+
+    /** Reads the markers of restores. Leaves out those that do not exist any more. */
+    public List<BackupMarker> read(List<MarkerName> restores) throws IOException {
+        List<BackupMarker> found = new ArrayList<>();
+        for (MarkerName name : restores) {
+            store.read(name.file(), BackupMarker.MAX_BYTES)
+                    .map(document -> BackupMarker.decode(document)
+                            .filter(marker -> marker.name().equals(name))
+                            .orElse(BackupMarker.unreadable(name)))
+                    .ifPresent(found::add);
+        }
+        return found;
+    }
+
+    private List<MarkerName> list(BackupId id, Kind kind) throws IOException {
+        return list(Set.of(id)).stream().filter(name -> name.kind() == kind).toList();
+    }
+
+    private List<MarkerName> list(Set<BackupId> ids) throws IOException {
+        List<MarkerName> found = new ArrayList<>();
+        store.forEach(
+                ids.stream().map(BackupNames::recordPrefix).toList(),
+                object -> MarkerName.of(object.name())
+                        .filter(name -> ids.contains(name.id()))
+                        .ifPresent(found::add));
+        return found;
+    }
+
+    /** Removes a marker, if it exists. */
+    public void remove(MarkerName name) throws IOException {
+        store.delete(name.file());
+    }
+
+    /** Removes all markers of a backup that does not exist any more. */
+    public void removeAll(BackupId id) throws IOException {
+        for (MarkerName name : list(Set.of(id))) {
+            remove(name);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.archive.ArchiveDestination;
+import dev.outrigger.backup.internal.archive.ArchiveHeader;
+import dev.outrigger.backup.internal.archive.ArchiveSummary;
+import dev.outrigger.backup.internal.archive.ShardArchiveReader;
+import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * Reads and verifies the archives of shards. The caller chooses the destination: restores write the files to a staging directory, dry runs
+ * and verifications discard them. Immutable. Can read several shards at once.
+ */
+public final class ShardDownload {
+
+    private final ObjectStore store;
+    private final TransferControl transferControl;
+    private final JobControl control;
+
+    /** Creates a download from a store. */
+    public ShardDownload(ObjectStore store, Throttle throttle, JobControl control) {
+        this.store = store;
+        this.control = control;
+        this.transferControl = new TransferControl(throttle, control::transferred, control::throwIfStopped);
+    }
+
+    /**
+     * Reads one shard.
+     *
+     * @throws StoreException if the store fails
+     * @throws BadManifestException if the archive does not exist, or contains another shard
+     * @throws dev.outrigger.backup.internal.archive.CorruptArchiveException if the archive differs from its manifest
+     * @throws IOException if the files cannot be written
+     * @throws InterruptedException if the thread was interrupted
+     */
+    public void fetch(TableName table, ManifestShard shard, ArchiveDestination destination)
+            throws IOException, InterruptedException, BadManifestException {
+        ArchiveSummary expected = new ArchiveSummary(
+                shard.file().bytes(), shard.file().sha256().hex(), shard.rawBytes(), shard.entries());
+        ObjectName name = shard.file().name();
+        try (InputStream in =
+                store.read(name).orElseThrow(() -> new BadManifestException("file: " + name + " is missing"))) {
+            ArchiveHeader header = ShardArchiveReader.read(in, expected, destination, transferControl);
+            if (header.shard().id() != shard.id() || !header.table().equals(table)) {
+                throw new BadManifestException("file: " + name + " holds another shard");
+            }
+        } catch (EOFException e) { // Only the store throws this: it gave fewer bytes than the object has.
+            throw StoreException.of(e);
+        }
+        control.shardDone();
+    }
+}

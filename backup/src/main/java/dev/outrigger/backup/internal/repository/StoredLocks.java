@@ -1,0 +1,53 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.LockCodec;
+import dev.outrigger.backup.internal.manifest.LockRecord;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads the locks at one location. Safe for use by many threads, if its store is. */
+public final class StoredLocks {
+
+    private final ObjectStore store;
+    private final LockCodec codec;
+
+    public StoredLocks(ObjectStore store, ManifestSigner signer) {
+        this.store = store;
+        this.codec = new LockCodec(signer);
+    }
+
+    /** Reads the lock of a backup. A lock that exists also counts as malformed if the store refuses to return it. */
+    public Optional<StoredLock> readOrMalformed(BackupId id) throws IOException {
+        try {
+            return read(id);
+        } catch (StoreException e) {
+            Optional<StoredObject> stored = e.isRefusal() ? store.stat(new BackupNames(id).lock()) : Optional.empty();
+            return Optional.of(new StoredLock(id, stored.orElseThrow(() -> e), Optional.empty()));
+        }
+    }
+
+    /** Reads the lock of a backup, if it exists. */
+    public Optional<StoredLock> read(BackupId id) throws IOException {
+        BackupNames names = new BackupNames(id);
+        Optional<StoredObject> stored = store.stat(names.lock());
+        // One byte more than allowed: then the codec refuses a document that is too large.
+        Optional<byte[]> document =
+                stored.isEmpty() ? Optional.empty() : store.read(names.lock(), LockCodec.MAX_BYTES + 1);
+        return document.map(bytes -> new StoredLock(id, stored.orElseThrow(), decode(bytes, names)));
+    }
+
+    private Optional<LockRecord> decode(byte[] document, BackupNames names) {
+        try {
+            return Optional.of(codec.decode(document, names));
+        } catch (BadManifestException e) {
+            return Optional.empty();
+        }
+    }
+}

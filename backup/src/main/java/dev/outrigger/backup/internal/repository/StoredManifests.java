@@ -1,0 +1,115 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestCodec;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.manifest.TableMetadata;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the manifests at one location, and the metadata of their tables. Safe for use by many threads, if its store is. */
+public final class StoredManifests {
+
+    private final ObjectStore store;
+    private final ManifestCodec codec;
+
+    /** Creates a reader that verifies signatures with a signer. */
+    public StoredManifests(ObjectStore store, ManifestSigner signer) {
+        this.store = store;
+        this.codec = signer.codec();
+    }
+
+    /**
+     * Reads the manifest or tombstone of a backup, if it exists.
+     *
+     * @throws BadManifestException if the document is malformed, or its signature is wrong
+     * @throws IOException if the store fails
+     */
+    public Optional<Manifest> read(BackupId id) throws IOException, BadManifestException {
+        // One byte more than allowed: then the codec refuses a document that is too large.
+        Optional<byte[]> document = store.read(new BackupNames(id).manifest(), ManifestCodec.MAX_BYTES + 1);
+        return document.isPresent() ? Optional.of(codec.decode(document.get(), id)) : Optional.empty();
+    }
+
+    /**
+     * Does the same for work on many backups, which must not fail for ever because of one of them. A manifest that exists also counts as
+     * malformed if the store refuses to return it, for example since it has another owner or was moved to an archive.
+     */
+    public Optional<Manifest> readOrMalformed(BackupId id) throws IOException, BadManifestException {
+        try {
+            return read(id);
+        } catch (StoreException e) {
+            if (!e.isRefusal() || store.stat(new BackupNames(id).manifest()).isEmpty()) {
+                throw e;
+            }
+            throw new BadManifestException("the storage does not return the manifest: " + e.reason());
+        }
+    }
+
+    /**
+     * Returns whether a file can belong to another backup that exists, is being written, or was deleted or aborted: {@code shard-0-a-b-c.tar.zst}
+     * of backup {@code c} to {@code b-c}.
+     */
+    public boolean mayBelongToOther(ObjectName file, BackupId id) throws IOException {
+        for (BackupId other : DataFileName.of(file).orElseThrow().possibleIds()) {
+            BackupNames names = new BackupNames(other);
+            // A backup that is committed now loses its lock after it gets its manifest, so the order matters.
+            if (!other.equals(id)
+                    && (store.stat(names.lock()).isPresent()
+                            || store.stat(names.manifest()).isPresent())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the id under which the last backup, running backup or tombstone with an id of a client is stored. */
+    public BackupId latest(BackupId clientId) throws IOException {
+        List<Integer> uses = new ArrayList<>(List.of(1));
+        store.forEach(
+                clientId.withUse(1) + "~",
+                object -> BackupNames.idOfManifest(object.name())
+                        .or(() -> BackupNames.idOfLock(object.name()))
+                        .ifPresent(id -> uses.add(id.use())));
+        return clientId.withUse(Collections.max(uses));
+    }
+
+    /**
+     * Reads the metadata of a table in a backup.
+     *
+     * @throws BadManifestException if the document is missing, or differs from the manifest's hash
+     * @throws IOException if the store fails
+     */
+    public TableMetadata metadata(ManifestTable table) throws IOException, BadManifestException {
+        BackupFile file = table.metadata()
+                .orElseThrow(() -> new BadManifestException("table " + table.name() + " is not in the backup"));
+        byte[] document = store.read(file.name(), TableMetadata.MAX_BYTES + 1)
+                .orElseThrow(() -> new BadManifestException("file: " + file.name() + " is missing"));
+        if (document.length != file.bytes() || !Sha256.of(document).equals(file.sha256())) {
+            throw new BadManifestException("file: " + file.name() + " is not the one that the manifest vouches for");
+        }
+        TableMetadata metadata = TableMetadata.decode(document, table.name());
+        boolean same = metadata.shards().stream()
+                .map(shard -> shard.id())
+                .toList()
+                .equals(table.shards().stream().map(ManifestShard::id).toList());
+        if (!same) {
+            throw new BadManifestException("table " + table.name() + ": metadata and manifest differ in their shards");
+        }
+        return metadata;
+    }
+}

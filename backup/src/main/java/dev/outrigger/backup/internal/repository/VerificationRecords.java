@@ -1,0 +1,125 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.random.RandomGenerator;
+
+/**
+ * The results of verifications at one location. They are stored beside the backups, so that every node knows which backups are damaged.
+ *
+ * <p>A backup is damaged while at least one result says so. Safe for use by many threads, if its store is.
+ */
+public final class VerificationRecords {
+
+    private final ObjectStore store;
+
+    /** @param store at the location; left open */
+    public VerificationRecords(ObjectStore store) {
+        this.store = store;
+    }
+
+    /** Returns the names of all results of a backup. */
+    public List<VerificationName> of(BackupId id) throws IOException {
+        return of(Set.of(id)).getOrDefault(id, List.of());
+    }
+
+    /** Returns the names of all results of some backups. */
+    public Map<BackupId, List<VerificationName>> of(Set<BackupId> ids) throws IOException {
+        Map<BackupId, List<VerificationName>> found = new HashMap<>();
+        store.forEach(
+                ids.stream().map(BackupNames::recordPrefix).toList(),
+                object -> VerificationName.of(object.name())
+                        .filter(name -> ids.contains(name.id()))
+                        .ifPresent(name -> found.computeIfAbsent(name.id(), any -> new ArrayList<>())
+                                .add(name)));
+        return found;
+    }
+
+    /** Returns the valid result of a backup; empty if it was never verified. */
+    public Optional<VerificationRecord> last(BackupId id) throws IOException {
+        Optional<VerificationName> valid = of(id).stream()
+                .filter(name -> name.outcome() != Outcome.UNREADABLE)
+                .max(VerificationName.VALIDITY);
+        return valid.isPresent() ? read(valid.get()) : Optional.empty();
+    }
+
+    /**
+     * Returns the tables of a backup of which verifications or restores have found a file damaged.
+     *
+     * @param results all results of the backup
+     * @return empty if that is not completely known
+     */
+    public Optional<Set<TableName>> damagedTables(Manifest backup, List<VerificationName> results) throws IOException {
+        Set<ObjectName> damagedFiles = new HashSet<>();
+        for (VerificationName name : results) {
+            if (name.outcome() == Outcome.DAMAGED) {
+                Optional<VerificationResult> result = read(name).map(VerificationRecord::result);
+                if (result.filter(VerificationResult::isComplete).isEmpty()) {
+                    return Optional.empty();
+                }
+                result.get().findings().forEach(finding -> damagedFiles.add(finding.file()));
+            }
+        }
+        Set<TableName> damaged = new HashSet<>();
+        for (ManifestTable table : damagedFiles.isEmpty() ? List.<ManifestTable>of() : backup.tables()) {
+            if (table.files().map(BackupFile::name).anyMatch(damagedFiles::contains)) {
+                damaged.add(table.name());
+            }
+        }
+        return Optional.of(damaged);
+    }
+
+    /** Returns the valid results of all backups of which a verification found a file or the manifest damaged. Reads these results only. */
+    public List<VerificationResult> damaged() throws IOException {
+        Map<BackupId, VerificationName> names = new HashMap<>();
+        store.forEach(object -> VerificationName.of(object.name()).ifPresent(name -> {
+            // The results of a backup follow one another, the good ones last. Most backups have only those.
+            if (!name.outcome().isFine()) {
+                names.merge(name.id(), name, BinaryOperator.maxBy(VerificationName.VALIDITY));
+            } else if (names.containsKey(name.id()) && names.get(name.id()).outcome() == Outcome.UNREADABLE) {
+                names.remove(name.id());
+            }
+        }));
+        List<VerificationResult> damaged = new ArrayList<>();
+        for (VerificationName name : names.values()) {
+            read(name).map(VerificationRecord::result).ifPresent(damaged::add);
+        }
+        return damaged;
+    }
+
+    private Optional<VerificationRecord> read(VerificationName name) throws IOException {
+        return store.read(name.file(), VerificationRecord.MAX_BYTES + 1)
+                .flatMap(document -> VerificationRecord.decode(document, name.id()));
+    }
+
+    /** Stores a result under a random name, which contains the outcome. */
+    public void add(VerificationRecord record, Outcome outcome, RandomGenerator random) throws IOException {
+        VerificationName name = VerificationName.create(record.result().id(), outcome, record.verifiedAt(), random);
+        store.replace(name.file(), record.encode());
+    }
+
+    /** Removes results, if they exist. */
+    public void remove(Collection<VerificationName> names) throws IOException {
+        for (VerificationName name : names) {
+            store.delete(name.file());
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of a verification.
+ *
+ * @param id of the backup
+ * @param token of its writer; empty if the manifest is corrupt
+ * @param fine the number of undamaged files
+ * @param missing the number of missing files
+ * @param corrupt the number of corrupt files
+ * @param findings the first 1,000 damaged files: tables by name, the metadata of each table before its shards; only the manifest if it is
+ *     corrupt
+ */
+public record VerificationResult(
+        BackupId id, Optional<String> token, int fine, int missing, int corrupt, List<DamagedFile> findings) {
+
+    private static final int MAX_FINDINGS = 1_000;
+
+    public static VerificationResult of(BackupId id, String token, int files, List<DamagedFile> found) {
+        int missing = (int) found.stream()
+                .filter(finding -> finding.state() == FileState.MISSING)
+                .count();
+        return new VerificationResult(
+                id,
+                Optional.of(token),
+                files - found.size(),
+                missing,
+                found.size() - missing,
+                found.stream().limit(MAX_FINDINGS).toList());
+    }
+
+    public static VerificationResult ofCorruptManifest(BackupId id, String reason) {
+        DamagedFile finding = DamagedFile.corrupt(new BackupNames(id).manifest(), reason);
+        return new VerificationResult(id, Optional.empty(), 0, 0, 1, List.of(finding));
+    }
+
+    /** Writes the fields of this result, with a limited number of damaged files. */
+    public void write(JsonWriter json, int maxFindings) {
+        json.field("backup_id", id.clientId())
+                .field("token", token.orElse(null))
+                .field("status", isFine() ? "fine" : "damaged")
+                .field("fine", fine)
+                .field("missing", missing)
+                .field("corrupt", corrupt)
+                .objects(
+                        "findings",
+                        findings.stream().limit(maxFindings).toList(),
+                        (fields, finding) -> finding.write(fields));
+    }
+
+    /**
+     * Reads what {@link #write} has written.
+     *
+     * @param id of the backup
+     * @throws IllegalArgumentException if a value is malformed
+     * @throws dev.outrigger.json.JsonFormatException if a field is missing or has another type
+     */
+    public static VerificationResult read(JsonObject json, BackupId id) {
+        return new VerificationResult(
+                id,
+                json.optionalString("token"),
+                Math.toIntExact(json.longValue("fine")),
+                Math.toIntExact(json.longValue("missing")),
+                Math.toIntExact(json.longValue("corrupt")),
+                json.objects("findings").stream().map(DamagedFile::read).toList());
+    }
+
+    /** Returns what the name of the stored result says. */
+    public Outcome outcome() {
+        if (isFine()) {
+            return Outcome.VERIFIED;
+        }
+        return token.isPresent() ? Outcome.DAMAGED : Outcome.UNREADABLE;
+    }
+
+    /** Returns whether there are findings for all damaged files. */
+    boolean isComplete() {
+        return findings.size() == missing + corrupt;
+    }
+
+    /** Tells whether all files are undamaged. */
+    public boolean isFine() {
+        return missing == 0 && corrupt == 0;
+    }
+}
