@@ -153,8 +153,13 @@ public final class Backups implements Extension, AutoCloseable {
                 .map(cluster ->
                         latest.sharing(jobStores.plans(), cluster.pollInterval().multipliedBy(POLLS_PER_SHARING)));
         BackupContext backupContext = JobContexts.backup(settings);
-        LegacyDamage legacyDamage = new LegacyDamage(settings.opener.orElse(stores::open), backupContext);
-        StoreAccess storeAccess = new StoreAccess(legacyDamage, settings.nodeId, settings.unconditionalAllowed);
+        LegacyDamage legacyDamage = new LegacyDamage(backupContext);
+        StoreAccess storeAccess = new StoreAccess(
+                settings.opener.orElse(stores::open),
+                settings.signer(),
+                legacyDamage::store,
+                settings.nodeId,
+                settings.unconditionalAllowed);
         RestoreContext restoreContext = JobContexts.restore(
                 settings, jobStores, new DamageReporter(backupContext, storeAccess, metrics.damage()));
         RestoreProtection protection = new RestoreProtection(backupContext, storeAccess);

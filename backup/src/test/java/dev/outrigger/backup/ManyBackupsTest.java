@@ -15,9 +15,9 @@ import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
-import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
@@ -93,7 +93,7 @@ class ManyBackupsTest {
         write(location, names.manifest(), new ManifestCodec(ManifestSigner.NONE).encode(manifest));
         write(location, metadata.name(), new byte[0]);
         write(location, archive.name(), new byte[0]);
-        write(location, new WriterIndex.Entry(writer, sequence, id).name(), new byte[0]);
+        write(location, new IndexEntry(writer, sequence, id).file(), new byte[0]);
     }
 
     private static BackupFile file(ObjectName name) {

@@ -1,5 +1,7 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.TestRepository.repository;
+
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -8,6 +10,7 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.WriterIndex;
@@ -68,7 +71,7 @@ public final class StoredBackup {
         try {
             for (ManifestShard shard : table.shards()) {
                 Path directory = Files.createDirectory(place.resolve(String.valueOf(shard.id())));
-                new ShardDownload(store, Throttle.NONE, new RecordingControl())
+                new ShardDownload(repository(store), Throttle.NONE, new RecordingControl())
                         .fetch(table.name(), shard, ArchiveDestination.directory(directory));
             }
             return TestFiles.contents(place);
@@ -105,7 +108,7 @@ public final class StoredBackup {
     /** Returns all objects at the location, except entries of the {@link WriterIndex}, which outlive their backups. */
     public Set<StoredObject> objects() throws IOException {
         Set<StoredObject> objects = new HashSet<>(store.list("", "", PAGE));
-        objects.removeIf(object -> WriterIndex.Entry.parse(object.name()).isPresent());
+        objects.removeIf(object -> IndexEntry.parse(object.name()).isPresent());
         return objects;
     }
 

@@ -41,7 +41,7 @@ final class BackupJob extends SimulatedJob {
                         ? Optional.of(ClusterTableBackup.writer(new SimulatedMembers(simulation, node.writer)))
                         : Optional.empty(),
                 request,
-                store,
+                node.repository(store),
                 new StoreCapabilities(true, true),
                 id,
                 control());

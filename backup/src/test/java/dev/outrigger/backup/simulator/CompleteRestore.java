@@ -1,5 +1,7 @@
 package dev.outrigger.backup.simulator;
 
+import static dev.outrigger.backup.TestRepository.repository;
+
 import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.TestTables;
@@ -7,7 +9,6 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.restore.DryRun;
 import dev.outrigger.backup.internal.restore.RestoreJob;
 import dev.outrigger.backup.internal.restore.RestoreMode;
@@ -17,6 +18,7 @@ import dev.outrigger.backup.internal.restore.RestoreRequest;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,18 +58,18 @@ final class CompleteRestore {
                 backup.product().name(),
                 target,
                 plans,
-                ManifestSigner.NONE,
                 Throttle.NONE,
                 1,
                 (location, id, file, reason) -> {
                     throw new Violation("a restore finds a damaged file", file + ": " + reason);
                 },
                 new RestorePriority());
-        RestoreRequest request =
-                new RestoreRequest(backup.id(), backup.location(), tables, RestoreMode.FAIL_IF_EXISTS, Map.of());
+        RestoreRequest request = new RestoreRequest(
+                backup.id(), Location.parse(backup.location()), tables, RestoreMode.FAIL_IF_EXISTS, Map.of());
         new RestorePlans(plans)
-                .create(new RestorePlanner(context, store, (table, shard) -> true).plan(ID, request, DryRun.METADATA));
-        new RestoreJob(context, ID, location -> store).run(JobControl.NONE);
+                .create(new RestorePlanner(context, repository(store), (table, shard) -> true)
+                        .plan(ID, request, DryRun.METADATA));
+        new RestoreJob(context, ID, location -> repository(store)).run(JobControl.NONE);
         for (TableName table : tables) {
             requireContents(backup, table, source, target);
         }

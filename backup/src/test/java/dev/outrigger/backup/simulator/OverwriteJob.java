@@ -22,6 +22,7 @@ import dev.outrigger.backup.internal.restore.TableState;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,11 +65,11 @@ final class OverwriteJob extends SimulatedJob {
         TestTables tables = new TestTables(volume);
         tables.put(OLD.value(), Map.of(FILE, LIVE));
         RestoreContext context = context(tables, plans);
-        RestoreRequest request =
-                new RestoreRequest(backup.id(), backup.location(), List.of(), RestoreMode.OVERWRITE, Map.of());
+        RestoreRequest request = new RestoreRequest(
+                backup.id(), Location.parse(backup.location()), List.of(), RestoreMode.OVERWRITE, Map.of());
         try {
             new RestorePlans(plans)
-                    .create(new RestorePlanner(context, place, (table, shard) -> true)
+                    .create(new RestorePlanner(context, node.repository(place), (table, shard) -> true)
                             .plan(restore, request, DryRun.METADATA));
             return true;
         } catch (RejectedRequestException e) {
@@ -84,7 +85,6 @@ final class OverwriteJob extends SimulatedJob {
                 backup.product().name(),
                 tables,
                 store,
-                node.signer,
                 Throttle.NONE,
                 1,
                 (location, damaged, file, reason) -> {},
@@ -97,7 +97,7 @@ final class OverwriteJob extends SimulatedJob {
         tables.setListener(new Steps(true));
         MemoryPlanStore client = plans.newClient();
         client.setListener(new Steps(false));
-        RestoreJob job = new RestoreJob(context(tables, client), restore, location -> store);
+        RestoreJob job = new RestoreJob(context(tables, client), restore, location -> node.repository(store));
         return () -> {
             if (plans.read(restore).isPresent()) {
                 if (isCanceled() && inNewProcess && isUnrecorded()) {
@@ -205,8 +205,9 @@ final class OverwriteJob extends SimulatedJob {
         try {
             TestTables tables = new TestTables(volume);
             if (plans.read(restore).isPresent()) {
-                requireTables(new RestoreJob(context(tables, plans), restore, location -> new MemoryStore())
-                        .abort("the job has ended"));
+                requireTables(
+                        new RestoreJob(context(tables, plans), restore, location -> node.repository(new MemoryStore()))
+                                .abort("the job has ended"));
             }
             Map<?, ?> settled = tables.contents();
             OrphanedStaging.remove(tables, any -> false);

@@ -71,15 +71,17 @@ final class RehearsalJob extends RestoreJob {
                 backup.product().name(),
                 tables,
                 new MemoryPlanStore(),
-                node.signer,
                 Throttle.NONE,
                 1,
                 (location, damaged, file, reason) -> {},
                 new RestorePriority());
         for (ManifestTable table : backup.tables()) {
             if (table.status() == TableStatus.COMPLETED) {
-                BackupTable source = new BackupTable(backup.location(), backup.id(), table.name());
-                rehearse(backup, table, new TableRehearsal(context, id, source, store, JobControl.NONE));
+                BackupTable source = new BackupTable(backup.id(), table.name());
+                rehearse(
+                        backup,
+                        table,
+                        new TableRehearsal(context, id, source, node.repository(store), JobControl.NONE));
             }
         }
     }

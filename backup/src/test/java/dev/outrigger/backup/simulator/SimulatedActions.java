@@ -1,5 +1,6 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.BackupRequest;
@@ -25,8 +26,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** What nodes do in a history. Used by one thread. */
 final class SimulatedActions {
-
-    private static final String LOCATION = "s3://memory";
 
     /** A shard of table {@code t1} in backup {@code t2-b1} could have the name of one of table {@code t1-t2} in backup {@code b1}. */
     private static final List<TableName> TABLES =
@@ -62,8 +61,8 @@ final class SimulatedActions {
 
     /** Checks the list of backups, and sometimes restores a backup of this writer to the end. */
     private void list(SimulatedNode node) throws IOException {
-        checks.requireListed(
-                new BackupCatalog(node.newProcess(), Optional.of(node.writer.rule()), place, LOCATION, node.cache));
+        checks.requireListed(new BackupCatalog(
+                node.newProcess(), Optional.of(node.writer.rule()), node.repository(place), node.cache));
         List<Manifest> own = checks.backups().stream()
                 .filter(backup -> backup.origin().orElseThrow().writer().equals(node.writer.name()))
                 .toList();
@@ -113,7 +112,11 @@ final class SimulatedActions {
         simulation.start(node, "declare " + table + " dropped", Deleter.OF_OTHERS, store -> {
             AtomicInteger number = new AtomicInteger();
             List<BackupId> copies = DroppedTables.add(
-                    context, store, node.writer.name(), table, () -> number.set(tables.requireDropped(table)));
+                    context,
+                    node.repository(store),
+                    node.writer.name(),
+                    table,
+                    () -> number.set(tables.requireDropped(table)));
             checks.requireDropped(table, copies, number.get());
         });
     }
@@ -122,7 +125,7 @@ final class SimulatedActions {
         TableName table = choices.pick(TABLES);
         Set<ObjectName> declarations = checks.dropped().declarations(node.writer.name(), table);
         simulation.start(node, "withdraw that " + table + " was dropped", Deleter.OF_OTHERS, store -> {
-            DroppedTables.remove(store, node.writer.name(), List.of(table));
+            DroppedTables.remove(node.repository(store), node.writer.name(), List.of(table));
             for (ObjectName declaration : declarations) {
                 if (place.stat(declaration).isPresent()) {
                     throw new Violation("a table still counts as dropped", declaration);
@@ -137,8 +140,8 @@ final class SimulatedActions {
                 ? Optional.empty()
                 : Optional.of(node.writer.rule().name());
         BackupId id = new BackupId(choices.oneIn(4) ? "t2-b" + names : "b" + ++names);
-        BackupRequest request =
-                new BackupRequest(id, LOCATION, tables, node.newProcess().newToken(), node.clock.instant(), rule);
+        BackupRequest request = new BackupRequest(
+                id, TestRepository.MEMORY, tables, node.newProcess().newToken(), node.clock.instant(), rule);
         simulation.attempt(new BackupJob(node, request, simulation));
     }
 
@@ -146,7 +149,7 @@ final class SimulatedActions {
     void collect(SimulatedNode node) {
         BackupContext context = node.newProcess();
         simulation.start(node, "collect garbage", Deleter.rule(node.writer, checks.knowledge()), store -> {
-            new BackupExpiration(context, store, logging()).run(Optional.of(node.writer.rule()), false);
+            new BackupExpiration(context, node.repository(store), logging()).run(Optional.of(node.writer.rule()));
             collect(node, context, store, Optional.empty());
         });
     }
@@ -174,7 +177,8 @@ final class SimulatedActions {
     private static void collect(
             SimulatedNode node, BackupContext context, MemoryStore store, Optional<BackupId> unfinished)
             throws IOException {
-        new GarbageCollection(context, store, LOCATION, node.cache, node::stateOf, JobControl.NONE).run(unfinished);
+        new GarbageCollection(context, node.repository(store), node.cache, node::stateOf, JobControl.NONE)
+                .run(unfinished);
     }
 
     /** Completes deletions, whoever has begun them. */
@@ -184,7 +188,7 @@ final class SimulatedActions {
                 node,
                 "collect markers",
                 Deleter.OF_OTHERS,
-                store -> new MarkerCleanup(context, store, node::hasEnded, JobControl.NONE).run());
+                store -> new MarkerCleanup(context, node.repository(store), node::hasEnded, JobControl.NONE).run());
     }
 
     private void restore(RestoreJob job) {
@@ -204,7 +208,7 @@ final class SimulatedActions {
                 node,
                 "verify " + id,
                 Deleter.OF_OTHERS,
-                store -> new BackupVerifier(context, store, JobControl.NONE).verify(id));
+                store -> new BackupVerifier(context, node.repository(store), JobControl.NONE).verify(id));
     }
 
     private void delete(SimulatedNode node, BackupId id) {
@@ -215,7 +219,7 @@ final class SimulatedActions {
         }
         simulation.start(
                 node, "delete " + id + (last ? " in any case" : ""), Deleter.operator(checks.knowledge()), store -> {
-                    BackupDeletion deletion = new BackupDeletion(context, store);
+                    BackupDeletion deletion = new BackupDeletion(context, node.repository(store));
                     deletion.begin(id, last);
                     deletion.finish(id, JobControl.NONE);
                 });
@@ -232,7 +236,7 @@ final class SimulatedActions {
                         node,
                         "delete backups of " + writer,
                         Deleter.operator(checks.knowledge()),
-                        store -> new BackupExpiration(context, store, logging())
-                                .run(new BackupSelection(writer, Optional.empty(), Optional.empty(), false), false)));
+                        store -> new BackupExpiration(context, node.repository(store), logging())
+                                .run(new BackupSelection(writer, Optional.empty(), Optional.empty(), false))));
     }
 }

@@ -105,7 +105,7 @@ final class SimulatedMembers implements MemberClient {
                 store -> {
                     List<WrittenShard> written = node.writtenShards(request);
                     AssignedShardBackup backup = new AssignedShardBackup(
-                            context, request, store, JobControl.NONE, ReusableShards.of(written));
+                            context, request, node.repository(store), JobControl.NONE, ReusableShards.of(written));
                     try {
                         requests.get(request.id()).result = Optional.of(backup.run());
                     } finally {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.archive.Compression;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
@@ -9,8 +10,10 @@ import dev.outrigger.backup.internal.maintenance.WriterState;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.MemoryStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,12 +67,16 @@ final class SimulatedNode {
                 "boot-" + names.nextLong(),
                 PRODUCT,
                 source,
-                signer,
                 Throttle.NONE,
                 0,
                 new Compression(1, 0),
                 clock,
                 names);
+    }
+
+    /** Returns the repository that a process of this node opens. */
+    BackupRepository repository(MemoryStore store) {
+        return TestRepository.repository(store, signer);
     }
 
     /** Returns the list of what this member has written for a table of a backup. */

@@ -10,11 +10,11 @@ import dev.outrigger.backup.internal.create.ListedShard;
 import dev.outrigger.backup.internal.create.ShardBackup;
 import dev.outrigger.backup.internal.create.WrittenObjects;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class AssignedShardBackup {
 
     private final BackupContext context;
     private final ShardBackupRequest request;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final JobControl control;
     private final ReusableShards earlier;
     private final LockFence fence;
@@ -45,21 +45,20 @@ public final class AssignedShardBackup {
     private final Map<Integer, WrittenShard> written = new ConcurrentHashMap<>();
 
     /**
-     * @param store at the location of the request; left open
      * @param earlier shards that need not be written
      */
     public AssignedShardBackup(
             BackupContext context,
             ShardBackupRequest request,
-            ObjectStore store,
+            BackupRepository repository,
             JobControl control,
             ReusableShards earlier) {
         this.earlier = earlier;
         this.context = context;
         this.request = request;
-        this.store = store;
+        this.repository = repository;
         this.control = control;
-        this.fence = new LockFence(store, context.signer(), request);
+        this.fence = new LockFence(repository, request);
     }
 
     /**
@@ -112,12 +111,12 @@ public final class AssignedShardBackup {
     private void archive(List<ShardSnapshot> led, Instant takenAt) throws Exception {
         List<ShardSnapshot> shards = new ArrayList<>();
         for (ShardSnapshot shard : led) {
-            Optional<WrittenShard> kept = earlier.find(shard.description(), store);
+            Optional<WrittenShard> kept = earlier.find(shard.description(), repository);
             kept.ifPresentOrElse(there -> written.put(there.entry().id(), there), () -> shards.add(shard));
         }
         WrittenObjects writtenObjects = new WrittenObjects();
         ShardBackup writing = new ShardBackup(
-                context, store, writtenObjects, control, request.createdAt(), shards.size(), fence::requireLocked);
+                context, repository, writtenObjects, control, request.createdAt(), shards.size(), fence::requireLocked);
         List<Callable<Boolean>> work = new ArrayList<>();
         long bytes = 0;
         for (ListedShard shard : ListedShard.list(shards, context.parallelShards())) {

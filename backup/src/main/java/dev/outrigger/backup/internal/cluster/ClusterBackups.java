@@ -87,10 +87,7 @@ public final class ClusterBackups {
                 (staging, others) -> new Reconciler(
                         restoreContext, cluster.placement(), restores, staging, others, cluster.clock()));
         this.shardHandler = new ShardBackupHandler(
-                context,
-                storeAccess,
-                cluster.clock(),
-                cluster.peers().memberTimeout().dividedBy(2));
+                storeAccess, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
         this.members = new HttpMemberClient(
                 cluster.placement(),
                 cluster.peers(),

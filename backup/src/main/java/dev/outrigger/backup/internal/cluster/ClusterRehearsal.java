@@ -10,10 +10,10 @@ import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.BackupTable;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -31,7 +31,8 @@ final class ClusterRehearsal implements RehearsalTask.Rehearsal {
     }
 
     @Override
-    public boolean run(RestoreId id, BackupTable source, ManifestTable table, ObjectStore store, JobControl control)
+    public boolean run(
+            RestoreId id, BackupTable source, ManifestTable table, BackupRepository repository, JobControl control)
             throws IOException, RejectedRequestException {
         ShardAssignments assignments = new ShardAssignments(
                 members,
@@ -48,7 +49,7 @@ final class ClusterRehearsal implements RehearsalTask.Rehearsal {
                 assignments.assign((shards, again) -> new ShardBackupRequest(
                         UUID.randomUUID().toString(),
                         source.backup(),
-                        source.location(),
+                        repository.location().toString(),
                         id.value(),
                         attempt,
                         members.now(),

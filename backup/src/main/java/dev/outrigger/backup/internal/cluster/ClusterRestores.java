@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.jobs.RestoreProtection;
 import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
@@ -15,7 +16,6 @@ import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskState;
@@ -83,7 +83,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     }
 
     @Override
-    public ObjectStore open(String location) throws IOException, RejectedRequestException {
+    public BackupRepository open(String location) throws IOException, RejectedRequestException {
         return storeAccess.open(location);
     }
 

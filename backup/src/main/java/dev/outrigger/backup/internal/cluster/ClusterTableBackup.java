@@ -184,7 +184,7 @@ public final class ClusterTableBackup {
         return new ShardBackupRequest(
                 UUID.randomUUID().toString(),
                 attempt.request().id(),
-                attempt.request().location(),
+                attempt.request().location().toString(),
                 attempt.request().token(),
                 attempt.id(),
                 attempt.request().requestedAt(),

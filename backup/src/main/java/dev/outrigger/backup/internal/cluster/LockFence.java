@@ -1,14 +1,11 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.StoredLocks;
-import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.util.List;
@@ -24,16 +21,12 @@ final class LockFence {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final ObjectStore store;
-    private final ManifestSigner signer;
+    private final BackupRepository repository;
     private final ShardBackupRequest request;
-    private final StoredLocks locks;
 
-    LockFence(ObjectStore store, ManifestSigner signer, ShardBackupRequest request) {
-        this.store = store;
-        this.signer = signer;
+    LockFence(BackupRepository repository, ShardBackupRequest request) {
+        this.repository = repository;
         this.request = request;
-        this.locks = new StoredLocks(store, signer);
     }
 
     /**
@@ -53,10 +46,10 @@ final class LockFence {
     }
 
     private void requireLocked(List<ObjectName> files) throws IOException, BackupConflictException {
-        boolean isLocked = locks.read(request.backup())
-                .flatMap(StoredLock::lock)
-                .filter(found -> found.token().equals(request.token())
-                        && found.bootId().equals(request.attemptId())
+        boolean isLocked = repository
+                .locks()
+                .heldBy(request.backup(), request.token())
+                .filter(found -> found.bootId().equals(request.attemptId())
                         && found.files(request.backup())
                                 .collect(Collectors.toSet())
                                 .containsAll(files))
@@ -74,11 +67,10 @@ final class LockFence {
      */
     void requireUsable(ObjectName written) throws IOException, BackupConflictException {
         try {
-            Optional<Manifest> decided = new StoredManifests(store, signer).read(request.backup());
-            if (decided.isPresent()
-                    && decided.get().files().noneMatch(file -> file.name().equals(written))) {
-                LOG.info("Backup {} does not need {} any more; removing it", request.backup(), written);
-                store.delete(written);
+            Optional<Manifest> decided = repository.manifests().read(request.backup());
+            if (decided.isPresent() && repository.removal(JobControl.NONE).removeIfUnused(written, decided.get())) {
+                LOG.info("Backup {} does not need {} any more, so it is removed", request.backup(), written);
+
                 throw new BackupConflictException(
                         "backup_id: '" + request.backup().clientId() + "' (expected: one that is being written)");
             }

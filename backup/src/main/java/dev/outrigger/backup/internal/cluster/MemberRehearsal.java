@@ -7,14 +7,13 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.BackupTable;
 import dev.outrigger.backup.internal.restore.TableRehearsal;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableDescription;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.cluster.NodeAddress;
 import java.util.ArrayList;
@@ -46,9 +45,10 @@ final class MemberRehearsal {
      * @return the rehearsed shards, and the ids of shards that this member does not lead, or has no time for because of a restore
      * @throws Exception as {@link TableRehearsal#run} does, or if the placement is unknown
      */
-    ShardBackupResult run(RestoreId id, ShardBackupRequest request, ObjectStore store, JobControl control)
+    ShardBackupResult run(RestoreId id, ShardBackupRequest request, BackupRepository repository, JobControl control)
             throws Exception {
-        ManifestTable table = new StoredManifests(store, context.signer())
+        ManifestTable table = repository
+                .manifests()
                 .read(request.backup())
                 .flatMap((Manifest found) -> found.table(request.table()))
                 .orElseThrow();
@@ -65,10 +65,10 @@ final class MemberRehearsal {
         long bytes = led.stream().mapToLong(ManifestShard::rawBytes).sum();
         control.total(bytes, led.size());
         control.phase("table " + request.table(), bytes, led.size());
-        BackupTable source = new BackupTable(request.location(), request.backup(), request.table());
+        BackupTable source = new BackupTable(request.backup(), request.table());
         running.add(id);
         try {
-            boolean opened = new TableRehearsal(context, id, source, store, control).run(table, led);
+            boolean opened = new TableRehearsal(context, id, source, repository, control).run(table, led);
             return new ShardBackupResult(
                     TableDescription.NONE,
                     led.stream().map(MemberRehearsal::result).toList(),

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.cluster.RestoreWorkers.Kind;
-import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.MemberRestore;
 import dev.outrigger.backup.internal.restore.OrphanedStaging;
 import dev.outrigger.backup.internal.restore.PlannedTable;
@@ -14,7 +14,6 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -81,17 +80,14 @@ public final class Reconciler {
         this.others = others;
         this.plans = new RestorePlans(context.plans());
         this.workers = new RestoreWorkers(staging, others, clock, node);
-        this.memberRestore = new MemberRestore(context, placement.self(), plans, node::open);
+        this.memberRestore = new MemberRestore(context, placement.self(), plans, node);
     }
 
     /**
      * The services of the node that a reconciler needs. Called by the reconciling thread, except {@link #open}, {@link TaskControl.Listener} and
      * {@link #endProtection}.
      */
-    public interface Node extends TaskControl.Listener {
-
-        /** Opens the store at an allowed location; the caller closes it. */
-        ObjectStore open(String location) throws IOException, RejectedRequestException;
+    public interface Node extends TaskControl.Listener, BackupRepository.Opener {
 
         /** Sets which tables are missing on this node until a restore brings them back. */
         void setMissingTables(Map<RestoreId, Set<TableName>> tables);

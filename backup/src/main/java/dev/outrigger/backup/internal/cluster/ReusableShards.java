@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.ShardDescription;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
@@ -74,11 +74,12 @@ public final class ReusableShards {
      *
      * @param now describes the shard in a new snapshot. If its log is shorter, or unknown, the table may have been dropped and created again
      */
-    Optional<WrittenShard> find(ShardDescription now, ObjectStore store) throws IOException {
+    Optional<WrittenShard> find(ShardDescription now, BackupRepository repository) throws IOException {
         Optional<WrittenShard> written =
                 Optional.ofNullable(shards.get(now.id())).filter(shard -> isEarlier(shard.description(), now));
         return written.isPresent()
-                        && store.stat(written.get().stored().name())
+                        && repository
+                                .stat(written.get().stored().name())
                                 .equals(Optional.of(written.get().stored()))
                 ? written
                 : Optional.empty();

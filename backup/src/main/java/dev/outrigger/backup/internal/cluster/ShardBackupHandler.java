@@ -2,16 +2,14 @@ package dev.outrigger.backup.internal.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.task.TaskConflictException;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.UnknownTaskException;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
@@ -31,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ShardBackupHandler {
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private final BackupContext context;
+
     private final StoreAccess storeAccess;
     private final InstantSource clock;
     private final Duration leaseDuration;
@@ -40,8 +38,8 @@ final class ShardBackupHandler {
     private final Map<String, Instant> lastRenewals = new ConcurrentHashMap<>();
 
     /** @param leaseDuration how long a request stays valid without a renewal */
-    ShardBackupHandler(BackupContext context, StoreAccess storeAccess, InstantSource clock, Duration leaseDuration) {
-        this.context = context;
+    ShardBackupHandler(StoreAccess storeAccess, InstantSource clock, Duration leaseDuration) {
+
         this.storeAccess = storeAccess;
         this.clock = clock;
         this.leaseDuration = leaseDuration;
@@ -82,13 +80,13 @@ final class ShardBackupHandler {
     }
 
     private void requireLocked(ShardBackupRequest request) throws IOException, RejectedRequestException {
-        Location location = StoreAccess.parseLocation(request.location());
-        try (ObjectStore store = storeAccess.open(location)) {
+
+        try (BackupRepository repository = storeAccess.open(request.location())) {
             if (request.rehearsal()) {
                 return;
             }
-            storeAccess.capabilities(location, store);
-            new LockFence(store, context.signer(), request).requireLocked();
+            storeAccess.capabilities(repository);
+            new LockFence(repository, request).requireLocked();
         } catch (BackupConflictException e) {
             throw new RejectedRequestException(Reason.CONFLICT, String.valueOf(e.getMessage()));
         }

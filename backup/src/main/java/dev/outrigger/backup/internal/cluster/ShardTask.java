@@ -9,11 +9,10 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableDescription;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskContext;
@@ -70,11 +69,11 @@ public final class ShardTask implements TaskHandler {
         ShardBackupRequest request = ShardBackupHandler.requestOf(context.task());
         // Stops the job when its coordinator does not renew the request.
         TaskControl control = new TaskControl(context, transfers(request), () -> shardHandler.isLeaseValid(request));
-        try (ObjectStore store = storeAccess.open(Location.parse(request.location()))) {
+        try (BackupRepository repository = storeAccess.open(request.location())) {
             return result(
                     request.rehearsal()
-                            ? rehearsal.run(new RestoreId(context.task().id().value()), request, store, control)
-                            : backUp(context, request, store, control));
+                            ? rehearsal.run(new RestoreId(context.task().id().value()), request, repository, control)
+                            : backUp(context, request, repository, control));
         } catch (JobStoppedException e) {
             throw stopped(e, control, request);
         } catch (TaskFailure e) {
@@ -93,9 +92,10 @@ public final class ShardTask implements TaskHandler {
     }
 
     private ShardBackupResult backUp(
-            TaskContext context, ShardBackupRequest request, ObjectStore store, TaskControl control) throws Exception {
+            TaskContext context, ShardBackupRequest request, BackupRepository repository, TaskControl control)
+            throws Exception {
         ReusableShards earlier = ReusableShards.of(queue.get().tasks(TYPE), request);
-        AssignedShardBackup backup = new AssignedShardBackup(backupContext, request, store, control, earlier);
+        AssignedShardBackup backup = new AssignedShardBackup(backupContext, request, repository, control, earlier);
         try {
             return backup.run();
         } catch (Exception e) {

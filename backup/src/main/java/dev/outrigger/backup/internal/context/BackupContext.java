@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.archive.Compression;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.BackupSource;
@@ -18,7 +17,6 @@ import java.util.random.RandomGenerator;
  * @param bootId names this run of the node's process
  * @param product the product whose data is backed up
  * @param source the tables to back up
- * @param signer signs manifests and verifies their signatures
  * @param throttle limits the transfer rate
  * @param parallelShards how many shards are written or verified at once; 0 if the thread of the job does it, which nobody may interrupt
  *     then
@@ -32,7 +30,6 @@ public record BackupContext(
         String bootId,
         Product product,
         BackupSource source,
-        ManifestSigner signer,
         Throttle throttle,
         int parallelShards,
         Compression compression,

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.store.Location;
 
 /** Receives damage that a restore finds. Called by several threads, before the restore fails. Does not throw. */
 @FunctionalInterface
@@ -10,8 +11,7 @@ public interface DamageListener {
     /**
      * Called when a file of a backup is missing or corrupt.
      *
-     * @param location of the backup, in canonical form
      * @param reason for people
      */
-    void damaged(String location, BackupId backup, BackupFile file, String reason);
+    void damaged(Location location, BackupId backup, BackupFile file, String reason);
 }

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.context;
 
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import java.util.List;
@@ -43,6 +45,19 @@ public final class RejectedRequestException extends Exception {
         return new RejectedRequestException(
                 Reason.NOT_FOUND,
                 "backup_id: '" + id.clientId() + "' (expected: a backup that is there). GET /backups lists them");
+    }
+
+    /** Returns the rejection of a request that needs a document which cannot be read. */
+    public static RejectedRequestException unusable(BadManifestException cause) {
+        return new RejectedRequestException(Reason.UNUSABLE, String.valueOf(cause.getMessage()));
+    }
+
+    /** Throws with {@code UNUSABLE} if a backup is of another product. */
+    public static void requireProduct(Manifest backup, String product) throws RejectedRequestException {
+        if (!backup.product().name().equals(product)) {
+            throw new RejectedRequestException(
+                    Reason.UNUSABLE, "product: '" + backup.product().name() + "' (expected: '" + product + "')");
+        }
     }
 
     /** Returns the rejection of an unknown table, which names the first known ones. */

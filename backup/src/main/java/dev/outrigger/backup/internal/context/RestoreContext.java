@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.context;
 
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.Throttle;
@@ -11,7 +10,6 @@ import dev.outrigger.backup.spi.Throttle;
  * @param product the name of the product whose backups are accepted
  * @param target puts restored tables in place
  * @param plans stores the plans of restores
- * @param signer verifies the signatures of manifests
  * @param throttle limits the transfer rate
  * @param parallelShards how many shards are fetched at once; 1 or more
  * @param damageListener receives the damage that a restore finds
@@ -21,7 +19,6 @@ public record RestoreContext(
         String product,
         RestoreTarget target,
         PlanStore plans,
-        ManifestSigner signer,
         Throttle throttle,
         int parallelShards,
         DamageListener damageListener,
@@ -40,7 +37,7 @@ public record RestoreContext(
             priority.throwIfRestoring();
             return throttle.delay(bytes);
         };
-        return new RestoreContext(product, target, plans, signer, stopping, parallelShards, damageListener, priority);
+        return new RestoreContext(product, target, plans, stopping, parallelShards, damageListener, priority);
     }
 
     /**

@@ -10,10 +10,9 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
-import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.repository.BackupCommit;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.WriterIndex;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -42,13 +41,13 @@ public final class BackupAttempt {
 
     private final BackupContext context;
     private final BackupRequest request;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final StoreCapabilities capabilities;
     private final String jobId;
     private final JobControl control;
-    private final BackupNames names;
+
     private final BackupCommit backupCommit;
-    private final WriterIndex writerIndex;
+
     private final Optional<TableWriter> cluster;
 
     /** Set when the attempt begins. */
@@ -59,7 +58,6 @@ public final class BackupAttempt {
 
     /**
      * @param cluster writes tables of a cluster; empty for the tables of this node
-     * @param store at the location of the backup; stays open
      * @param capabilities of the store
      * @param jobId the job of the attempt
      */
@@ -67,7 +65,7 @@ public final class BackupAttempt {
             BackupContext context,
             Optional<TableWriter> cluster,
             BackupRequest request,
-            ObjectStore store,
+            BackupRepository repository,
             StoreCapabilities capabilities,
             String jobId,
             JobControl control) {
@@ -75,13 +73,12 @@ public final class BackupAttempt {
         this.cluster = cluster;
         this.attemptId = cluster.isPresent() ? context.newToken() : context.bootId();
         this.request = request;
-        this.store = store;
+        this.repository = repository;
         this.capabilities = capabilities;
         this.jobId = jobId;
         this.control = control;
-        this.names = new BackupNames(request.id());
-        this.writerIndex = new WriterIndex(store);
-        this.backupCommit = new BackupCommit(context, request.id(), store);
+
+        this.backupCommit = repository.commitOf(request.id(), context);
     }
 
     /** Writes the backup as {@link #run(BackupSnapshots)} does, and keeps no snapshot for another attempt. */
@@ -118,15 +115,15 @@ public final class BackupAttempt {
 
     private BackupOutcome writeLocked(BackupLock lock) throws IOException, BackupConflictException {
         try {
-            writerIndex.add(context.writer(), lock.sequence(), request.id());
+            repository.index().add(context.writer(), lock.sequence(), request.id());
             BackupTables writer =
-                    new BackupTables(context, cluster, request, store, lock, snapshots, control, attemptId);
+                    new BackupTables(context, cluster, request, repository, lock, snapshots, control, attemptId);
             List<ManifestTable> tables = writer.write();
             if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
                 abort();
                 return new BackupOutcome(request.id(), tables, snapshots.warnings());
             }
-            snapshots.writtenObjects().requireUnchanged(store, context.parallelShards());
+            snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards());
             control.throwIfStopped();
             Manifest decided = commit(newManifest(tables, lock.sequence()));
             return outcome(decided);
@@ -147,9 +144,9 @@ public final class BackupAttempt {
      */
     public void abort() throws IOException {
         try {
-            Optional<BackupLock> lock = ownLock();
+            Optional<LockRecord> lock = ownLock();
             if (lock.isPresent()) {
-                lock.get().release(backupCommit.abort());
+                repository.removal(JobControl.NONE).release(lock.get(), backupCommit.abort());
             }
         } catch (BadManifestException e) {
             LOG.warn("Files of backup {} stay, because its manifest is unreadable and may name them", request.id(), e);
@@ -158,7 +155,7 @@ public final class BackupAttempt {
 
     private Optional<Manifest> existing() throws IOException, BackupConflictException {
         try {
-            return backupCommit.read();
+            return repository.manifests().read(request.id());
         } catch (BadManifestException e) {
             throw conflict(String.valueOf(e.getMessage()));
         }
@@ -171,12 +168,12 @@ public final class BackupAttempt {
                 attemptId,
                 jobId,
                 request.requestedAt(),
-                writerIndex.next(context.writer()));
-        return BackupLock.acquire(store, names, context.signer(), fresh);
+                repository.index().next(context.writer()));
+        return BackupLock.acquire(repository, request.id(), fresh);
     }
 
-    private Optional<BackupLock> ownLock() throws IOException {
-        return BackupLock.findOwn(store, names, context.signer(), request.token());
+    private Optional<LockRecord> ownLock() throws IOException {
+        return repository.locks().heldBy(request.id(), request.token());
     }
 
     /**
@@ -185,13 +182,15 @@ public final class BackupAttempt {
      * @param decided the manifest or tombstone of this id
      */
     private BackupOutcome outcome(Manifest decided) throws IOException, BackupConflictException {
-        Optional<BackupLock> lock = ownLock();
+        Optional<LockRecord> lock = ownLock();
         if (lock.isPresent()) {
-            lock.get().release(decided);
+            repository.removal(JobControl.NONE).release(lock.get(), decided);
         } else {
             // Another process has ended the backup while this one was paused. No lock lists what this one has written
             // since.
-            snapshots.writtenObjects().removeUnused(store, decided);
+            repository
+                    .removal(JobControl.NONE)
+                    .removeUnused(snapshots.writtenObjects().all(), decided);
         }
         if (decided.token().equals(request.token()) && decided.status().isBackup()) {
             return new BackupOutcome(request.id(), inRequestedOrder(decided.tables()), snapshots.warnings());
@@ -223,7 +222,7 @@ public final class BackupAttempt {
                 request.token(),
                 complete ? ManifestStatus.COMPLETED : ManifestStatus.PARTIAL,
                 capabilities,
-                request.location(),
+                request.location().toString(),
                 tables);
     }
 

@@ -1,26 +1,19 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.LockCodec;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
-import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.StoredLocks;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.FileRemoval;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The lock of a backup that is being written, as its writer holds it.
@@ -29,9 +22,9 @@ import java.util.stream.Collectors;
  */
 final class BackupLock {
 
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final BackupNames names;
-    private final LockCodec codec;
+    private final FileRemoval removal;
     private final boolean isNew;
 
     /** The files that this attempt writes. No other attempt uses their names. */
@@ -39,11 +32,10 @@ final class BackupLock {
 
     private LockRecord lockRecord;
 
-    private BackupLock(
-            ObjectStore store, BackupNames names, ManifestSigner signer, LockRecord lockRecord, boolean isNew) {
-        this.store = store;
-        this.names = names;
-        this.codec = new LockCodec(signer);
+    private BackupLock(BackupRepository repository, BackupId id, LockRecord lockRecord, boolean isNew) {
+        this.repository = repository;
+        this.names = new BackupNames(id);
+        this.removal = repository.removal(JobControl.NONE);
         this.lockRecord = lockRecord;
         this.isNew = isNew;
     }
@@ -53,31 +45,23 @@ final class BackupLock {
      *
      * @throws BackupConflictException if another writer holds the lock
      */
-    static BackupLock acquire(ObjectStore store, BackupNames names, ManifestSigner signer, LockRecord fresh)
+    static BackupLock acquire(BackupRepository repository, BackupId id, LockRecord fresh)
             throws IOException, BackupConflictException {
-        try {
-            store.putIfAbsent(names.lock(), new LockCodec(signer).encode(fresh));
-            // An earlier attempt may have died while it wrote the lock.
-            store.removeUnfinished(names.lock().value(), false);
-            return new BackupLock(store, names, signer, fresh, true);
-        } catch (ObjectExistsException e) {
-            BackupLock held = findOwn(store, names, signer, fresh.token())
-                    .orElseThrow(() -> new BackupConflictException(
-                            "backup_id: '" + names.id().clientId() + "' (expected: one that is not being written)"));
-            held.removeUnfinished();
-            held.replace(held.lockRecord.withBootId(fresh.bootId()));
-            return held;
+        BackupLock lock = repository.locks().create(id, fresh)
+                ? new BackupLock(repository, id, fresh, true)
+                : repository
+                        .locks()
+                        .heldBy(id, fresh.token())
+                        .map(held -> new BackupLock(repository, id, held, false))
+                        .orElseThrow(() -> new BackupConflictException(
+                                "backup_id: '" + id.clientId() + "' (expected: one that is not being written)"));
+        // An earlier attempt may have died while it wrote the lock, or the manifest.
+        lock.removal.removeUnfinished(lock.names.lock());
+        if (!lock.isNew) {
+            lock.removal.removeUnfinished(lock.names.manifest());
+            lock.replace(lock.lockRecord.withBootId(fresh.bootId()));
         }
-    }
-
-    /** Returns the lock that an earlier attempt of a writer has left, if there is one. */
-    static Optional<BackupLock> findOwn(ObjectStore store, BackupNames names, ManifestSigner signer, String token)
-            throws IOException {
-        return new StoredLocks(store, signer)
-                .read(names.id())
-                .flatMap(StoredLock::lock)
-                .filter(found -> found.token().equals(token))
-                .map(found -> new BackupLock(store, names, signer, found, false));
+        return lock;
     }
 
     /** Returns the sequence number of the backup. */
@@ -131,33 +115,8 @@ final class BackupLock {
                 .toList();
     }
 
-    /**
-     * Removes all files that no backup uses, and then the lock.
-     *
-     * @param decided what has the name of the manifest
-     */
-    void release(Manifest decided) throws IOException {
-        removeUnfinished();
-        Set<ObjectName> used = decided.files().map(BackupFile::name).collect(Collectors.toSet());
-        remove(lockRecord.files(names.id()).filter(file -> !used.contains(file)).toList());
-        store.delete(names.lock());
-    }
-
-    void remove(List<ObjectName> files) throws IOException {
-        store.removeUnfinished(files);
-        for (ObjectName file : files) {
-            store.delete(file);
-        }
-    }
-
-    /** Removes what a process has left that died while it wrote the lock or the manifest. */
-    private void removeUnfinished() throws IOException {
-        store.removeUnfinished(names.lock().value(), false);
-        store.removeUnfinished(names.manifest().value(), false);
-    }
-
     private void replace(LockRecord next) throws IOException {
-        store.replace(names.lock(), codec.encode(next));
+        repository.locks().replace(names.id(), next);
         lockRecord = next;
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * The request for a backup. Its job stores it between attempts.
  *
  * @param id of the backup
- * @param location of the backup, in the canonical form
+ * @param location of the backup
  * @param tables in the requested order; empty for all tables
  * @param token by which the writer recognizes its own lock and manifest
  * @param requestedAt when the backup was requested
@@ -24,7 +25,7 @@ import java.util.Optional;
  */
 public record BackupRequest(
         BackupId id,
-        String location,
+        Location location,
         List<TableName> tables,
         String token,
         Instant requestedAt,
@@ -33,7 +34,7 @@ public record BackupRequest(
     /** Encodes the request for the job's record. */
     public byte[] encode() {
         return JsonWriter.object(json -> json.field("backup_id", id.value())
-                .field("location", location)
+                .field("location", location.toString())
                 .strings("table_names", tables.stream().map(TableName::value).toList())
                 .field("token", token)
                 .field("ordered_at", requestedAt)
@@ -49,7 +50,7 @@ public record BackupRequest(
         JsonObject json = JsonReader.object(record.getBytes(UTF_8));
         return new BackupRequest(
                 new BackupId(json.string("backup_id")),
-                json.string("location"),
+                Location.parse(json.string("location")),
                 json.optionalStrings("table_names").orElse(List.of()).stream()
                         .map(TableName::new)
                         .toList(),

@@ -10,9 +10,9 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
@@ -30,7 +30,7 @@ final class BackupTables {
     private final BackupContext context;
     private final Optional<TableWriter> cluster;
     private final BackupRequest request;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final BackupLock lock;
     private final BackupSnapshots snapshots;
     private final JobControl control;
@@ -41,7 +41,7 @@ final class BackupTables {
             BackupContext context,
             Optional<TableWriter> cluster,
             BackupRequest request,
-            ObjectStore store,
+            BackupRepository repository,
             BackupLock lock,
             BackupSnapshots snapshots,
             JobControl control,
@@ -49,7 +49,7 @@ final class BackupTables {
         this.context = context;
         this.cluster = cluster;
         this.request = request;
-        this.store = store;
+        this.repository = repository;
         this.lock = lock;
         this.snapshots = snapshots;
         this.control = control;
@@ -129,7 +129,7 @@ final class BackupTables {
 
     /** Returns the requested tables that earlier attempts have completed, if all their files are intact. */
     private Map<TableName, ManifestTable> completedTables(List<TableName> requested) throws IOException {
-        ResumedTableVerifier verifier = new ResumedTableVerifier(request.id(), store, context, control);
+        ResumedTableVerifier verifier = new ResumedTableVerifier(request.id(), repository, context, control);
         Map<TableName, ManifestTable> kept = new HashMap<>();
         for (ManifestTable table : lock.completedTables()) {
             control.throwIfStopped();
@@ -156,7 +156,7 @@ final class BackupTables {
         TableBackup tableBackup = new TableBackup(
                 context,
                 new BackupNames(request.id()),
-                store,
+                repository,
                 lock,
                 snapshots.writtenObjects(),
                 control,
@@ -205,7 +205,7 @@ final class BackupTables {
             // The store may fail while it removes them. Then the next attempt must not count on any of them.
             snapshots.writtenObjects().forget(files);
             snapshots.close(failed);
-            lock.remove(files);
+            repository.removal(JobControl.NONE).removeOwn(files);
         }
         return failed;
     }

@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -28,14 +28,14 @@ final class ResumedTableVerifier {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final BackupId backup;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final JobControl control;
     private final TransferControl transferControl;
     private final int parallelShards;
 
-    ResumedTableVerifier(BackupId backup, ObjectStore store, BackupContext context, JobControl control) {
+    ResumedTableVerifier(BackupId backup, BackupRepository repository, BackupContext context, JobControl control) {
         this.backup = backup;
-        this.store = store;
+        this.repository = repository;
         this.transferControl = new TransferControl(context.throttle(), control::transferred, control::throwIfStopped);
         this.control = control;
         this.parallelShards = context.parallelShards();
@@ -69,7 +69,7 @@ final class ResumedTableVerifier {
     }
 
     private Optional<StoredObject> findIntact(BackupFile file) throws IOException {
-        Optional<StoredObject> stored = store.stat(file.name());
+        Optional<StoredObject> stored = repository.stat(file.name());
         if (stored.isEmpty() || stored.get().bytes() != file.bytes() || !matchesHash(file)) {
             LOG.warn("Backup {}: file {} is damaged", backup, file.name());
             return Optional.empty();
@@ -79,7 +79,7 @@ final class ResumedTableVerifier {
     }
 
     private boolean matchesHash(BackupFile file) throws IOException {
-        Optional<InputStream> found = store.read(file.name());
+        Optional<InputStream> found = repository.read(file);
         if (found.isEmpty()) {
             return false;
         }

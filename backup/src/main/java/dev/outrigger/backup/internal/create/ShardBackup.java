@@ -9,12 +9,12 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.concurrent.Semaphore;
 public final class ShardBackup {
 
     private final BackupContext context;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final WrittenObjects writtenObjects;
     private final JobControl control;
     private final Instant createdAt;
@@ -52,14 +52,14 @@ public final class ShardBackup {
      */
     public ShardBackup(
             BackupContext context,
-            ObjectStore store,
+            BackupRepository repository,
             WrittenObjects writtenObjects,
             JobControl control,
             Instant createdAt,
             int shards,
             BeforeCommit beforeCommit) {
         this.context = context;
-        this.store = store;
+        this.repository = repository;
         this.writtenObjects = writtenObjects;
         this.control = control;
         this.createdAt = createdAt;
@@ -108,7 +108,7 @@ public final class ShardBackup {
     private ObjectSink createSink(ObjectName name, List<ShardFile> files) throws IOException, InterruptedException {
         compressing.acquire();
         try {
-            return store.create(name, ShardArchiveWriter.maxBytes(files));
+            return repository.createArchive(name, ShardArchiveWriter.maxBytes(files));
         } catch (IOException | RuntimeException | Error e) {
             compressing.release();
             throw e;

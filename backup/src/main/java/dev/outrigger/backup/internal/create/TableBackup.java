@@ -12,12 +12,10 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.repository.ObjectLookup;
-import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -33,7 +31,7 @@ import java.util.concurrent.Callable;
 public final class TableBackup {
 
     private final BackupContext context;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final BackupLock lock;
     private final WrittenObjects writtenObjects;
     private final JobControl control;
@@ -45,14 +43,14 @@ public final class TableBackup {
     TableBackup(
             BackupContext context,
             BackupNames names,
-            ObjectStore store,
+            BackupRepository repository,
             BackupLock lock,
             WrittenObjects writtenObjects,
             JobControl control,
             Instant createdAt) {
         this.context = context;
         this.names = names;
-        this.store = store;
+        this.repository = repository;
         this.lock = lock;
         this.writtenObjects = writtenObjects;
         this.control = control;
@@ -127,18 +125,18 @@ public final class TableBackup {
         if (find(files).stream().anyMatch(Optional::isPresent)) {
             return false;
         }
-        return !new StoredManifests(store, context.signer()).mayBelongToOther(plain.metadata(table), names.id());
+        return !repository.manifests().mayBelongToOther(plain.metadata(table), names.id());
     }
 
     /** Returns what is at the location under some names, in the same order; empty where nothing is. */
     public List<Optional<StoredObject>> find(List<ObjectName> files) throws IOException {
-        return ObjectLookup.stat(store, files, context.parallelShards());
+        return repository.stat(files, context.parallelShards());
     }
 
     private void writeShards(TableName table, List<ListedShard> shards, Map<Integer, ManifestShard> written)
             throws Exception {
         ShardBackup shardBackup = new ShardBackup(
-                context, store, writtenObjects, control, createdAt, shards.size(), ShardBackup.BeforeCommit.NONE);
+                context, repository, writtenObjects, control, createdAt, shards.size(), ShardBackup.BeforeCommit.NONE);
         List<Callable<ManifestShard>> work = new ArrayList<>();
         for (ListedShard shard : shards) {
             ObjectName name = names.shard(table, shard.id());
@@ -152,7 +150,7 @@ public final class TableBackup {
     }
 
     private BackupFile writeMetadata(ObjectName name, byte[] document) throws IOException {
-        StoredObject stored = store.putIfAbsent(name, document);
+        StoredObject stored = repository.manifests().writeMetadata(name, document);
         writtenObjects.add(stored);
         return new BackupFile(name, document.length, Sha256.of(document));
     }

@@ -1,18 +1,13 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.repository.ObjectLookup;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The files that an attempt has written, with their versions at that time. Safe for use by many threads. */
 public final class WrittenObjects {
@@ -31,13 +26,13 @@ public final class WrittenObjects {
     /**
      * Checks that every file is unchanged. Called before the commit.
      *
-     * @param parallelShards as for {@link ObjectLookup}
+     * @param parallelShards as for {@link BackupRepository#stat(List, int)}
      * @throws BackupConflictException if a file is missing or was replaced
      */
-    void requireUnchanged(ObjectStore store, int parallelShards) throws IOException, BackupConflictException {
-        List<StoredObject> files = snapshot();
+    void requireUnchanged(BackupRepository repository, int parallelShards) throws IOException, BackupConflictException {
+        List<StoredObject> files = all();
         List<Optional<StoredObject>> found =
-                ObjectLookup.stat(store, files.stream().map(StoredObject::name).toList(), parallelShards);
+                repository.stat(files.stream().map(StoredObject::name).toList(), parallelShards);
         for (int i = 0; i < files.size(); i++) {
             StoredObject file = files.get(i);
             Optional<StoredObject> now = found.get(i);
@@ -54,17 +49,7 @@ public final class WrittenObjects {
         objects.removeIf(file -> names.contains(file.name()));
     }
 
-    /** Removes the files that the manifest or tombstone of their backup does not name, if they still are what was written. */
-    void removeUnused(ObjectStore store, Manifest decided) throws IOException {
-        Set<ObjectName> used = decided.files().map(BackupFile::name).collect(Collectors.toSet());
-        for (StoredObject file : snapshot()) {
-            if (!used.contains(file.name()) && store.stat(file.name()).equals(Optional.of(file))) {
-                store.delete(file.name());
-            }
-        }
-    }
-
-    private synchronized List<StoredObject> snapshot() {
+    synchronized List<StoredObject> all() {
         return List.copyOf(objects);
     }
 }

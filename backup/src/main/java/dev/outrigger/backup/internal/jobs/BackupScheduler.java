@@ -301,7 +301,7 @@ public final class BackupScheduler implements TaskHandler {
 
     private static boolean isFullBackup(Task backup, Location location) {
         BackupRequest request = BackupRequest.decode(backup.payload());
-        return request.tables().isEmpty() && request.location().equals(location.toString());
+        return request.tables().isEmpty() && request.location().equals(location);
     }
 
     private void submitOnce(String type, Location location) {

@@ -10,13 +10,12 @@ import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
@@ -58,13 +57,13 @@ public final class BackupService {
     Task submit(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule)
             throws IOException, RejectedRequestException {
         BackupId unused;
-        try (ObjectStore store = storeAccess.open(location)) {
+        try (BackupRepository repository = storeAccess.open(location)) {
             requireOutsideTables(location);
-            storeAccess.capabilities(location, store);
+            storeAccess.capabilities(repository);
             if (isSubmitted(id, location)) {
                 throw conflict(id, "that is not being written", "wait for its job");
             }
-            unused = unused(id, store);
+            unused = unused(id, repository);
         }
         byte[] request = request(unused, location, tables, rule);
         if (request.length > TaskRequest.MAX_PAYLOAD_BYTES) {
@@ -90,7 +89,7 @@ public final class BackupService {
     private byte[] request(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule) {
         return new BackupRequest(
                         id,
-                        location.toString(),
+                        location,
                         tables,
                         context.newToken(),
                         context.clock().instant(),
@@ -131,13 +130,14 @@ public final class BackupService {
     }
 
     /** Returns the id under which a new backup is stored. It differs from the client's if an earlier backup with that id was deleted. */
-    private BackupId unused(BackupId clientId, ObjectStore store) throws IOException, RejectedRequestException {
-        StoredManifests manifests = new StoredManifests(store, context.signer());
+    private BackupId unused(BackupId clientId, BackupRepository repository)
+            throws IOException, RejectedRequestException {
+        StoredManifests manifests = repository.manifests();
         BackupId last = manifests.latest(clientId);
         try {
             Optional<Manifest> decided = manifests.read(last);
             if (decided.isEmpty()) {
-                if (store.stat(new BackupNames(last).lock()).isPresent()) {
+                if (repository.locks().isLocked(last)) {
                     throw conflict(
                             clientId,
                             "that is not being written",
@@ -166,13 +166,13 @@ public final class BackupService {
                 .filter(task -> !task.state().isFinal())
                 .map(task -> BackupRequest.decode(task.payload()))
                 .anyMatch(request -> request.id().clientId().equals(id.clientId())
-                        && request.location().equals(location.toString()));
+                        && request.location().equals(location));
     }
 
     /** Returns the locations that recorded jobs of this node have written to. They may contain files of incomplete backups. */
     public Set<Location> locations() {
         return queue.tasks(BackupTask.TYPE)
-                .map(task -> Location.parse(BackupRequest.decode(task.payload()).location()))
+                .map(task -> BackupRequest.decode(task.payload()).location())
                 .collect(Collectors.toSet());
     }
 }

@@ -11,8 +11,8 @@ import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.TableWriter;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskContext;
@@ -91,8 +91,8 @@ public final class BackupTask implements TaskHandler {
         TaskId job = context.task().id();
         BackupSnapshots snapshots = waiting.resume(job);
         boolean waits = false;
-        try (ObjectStore store = storeAccess.open(location(request))) {
-            return attempt(context, control, request, store).run(snapshots);
+        try (BackupRepository repository = storeAccess.open(request.location())) {
+            return attempt(context, control, request, repository).run(snapshots);
         } catch (JobStoppedException | TaskStopException e) {
             throw e;
         } catch (IOException | RuntimeException | Error e) {
@@ -112,20 +112,17 @@ public final class BackupTask implements TaskHandler {
         }
     }
 
-    private BackupAttempt attempt(TaskContext context, TaskControl control, BackupRequest request, ObjectStore store)
+    private BackupAttempt attempt(
+            TaskContext context, TaskControl control, BackupRequest request, BackupRepository repository)
             throws IOException, RejectedRequestException {
         return new BackupAttempt(
                 backupContext,
                 cluster,
                 request,
-                store,
-                storeAccess.capabilities(location(request), store),
+                repository,
+                storeAccess.capabilities(repository),
                 context.task().id().value(),
                 control);
-    }
-
-    private static Location location(BackupRequest request) {
-        return Location.parse(request.location());
     }
 
     private TaskResult ended(TaskContext context, BackupOutcome outcome, BackupRequest request) throws TaskFailure {
@@ -135,7 +132,7 @@ public final class BackupTask implements TaskHandler {
             throw failed(request, outcome.failure());
         }
         metrics.backup().recordEnd(outcome.status(), request.requestedAt());
-        committed.accept(location(request));
+        committed.accept(request.location());
         return new TaskResult(Optional.of(document));
     }
 
@@ -149,11 +146,11 @@ public final class BackupTask implements TaskHandler {
         if (!control.isCanceled()) {
             metrics.backup().recordEnd("failed", request.requestedAt());
         }
-        try (ObjectStore store = storeAccess.open(location(request))) {
-            attempt(context, control, request, store).abort();
+        try (BackupRepository repository = storeAccess.open(request.location())) {
+            attempt(context, control, request, repository).abort();
         } catch (IOException | RejectedRequestException | RuntimeException | Error e) {
             LOG.warn("Some files of backup {} may remain; garbage collection removes them later", request.id(), e);
-            cleanupFailed.accept(location(request));
+            cleanupFailed.accept(request.location());
         }
     }
 }

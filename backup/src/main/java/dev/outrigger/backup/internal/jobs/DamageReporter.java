@@ -7,8 +7,8 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 
@@ -28,12 +28,12 @@ public final class DamageReporter implements DamageListener {
     }
 
     @Override
-    public void damaged(String location, BackupId backup, BackupFile file, String reason) {
-        Location parsed = Location.parse(location);
-        try (ObjectStore store = storeAccess.open(parsed)) {
-            new BackupVerifier(context, store, JobControl.NONE)
+    public void damaged(Location location, BackupId backup, BackupFile file, String reason) {
+
+        try (BackupRepository repository = storeAccess.open(location)) {
+            new BackupVerifier(context, repository, JobControl.NONE)
                     .recordDamage(backup, file.name(), reason)
-                    .ifPresent(result -> metrics.recordFound(parsed, result));
+                    .ifPresent(result -> metrics.recordFound(location, result));
         } catch (IOException | RejectedRequestException | RuntimeException e) {
             LOG.warn("Backup {}: file {} is damaged, which could not be stored: {}", backup, file.name(), reason, e);
         }

@@ -9,10 +9,10 @@ import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.maintenance.DroppedTables;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
@@ -65,8 +65,8 @@ public final class DroppedTableService implements TaskHandler {
      */
     List<BackupId> add(TableName table, WriterName writer, Location location)
             throws IOException, RejectedRequestException {
-        try (ObjectStore store = storeAccess.open(location)) {
-            return DroppedTables.add(context, store, writer, table, () -> {
+        try (BackupRepository repository = storeAccess.open(location)) {
+            return DroppedTables.add(context, repository, writer, table, () -> {
                 if (writer.equals(context.writer())) {
                     requireDropped(table);
                 }
@@ -96,8 +96,8 @@ public final class DroppedTableService implements TaskHandler {
      * @throws RejectedRequestException with {@code NOT_FOUND} if there is none
      */
     void remove(TableName table, WriterName writer, Location location) throws IOException, RejectedRequestException {
-        try (ObjectStore store = storeAccess.open(location)) {
-            if (!DroppedTables.remove(store, writer, List.of(table))) {
+        try (BackupRepository repository = storeAccess.open(location)) {
+            if (!DroppedTables.remove(repository, writer, List.of(table))) {
                 throw new RejectedRequestException(
                         Reason.NOT_FOUND, "table: '" + table + "' (expected: one that was declared dropped)");
             }

@@ -89,7 +89,8 @@ record EndedBackup(TaskId job, Instant at, String location, boolean allTables, K
             case COMPLETE, CANCELED -> "";
             case FAILED, PARTIAL, GIVEN_UP -> tableError.or(job::lastError).orElse("");
         };
-        return Optional.of(of(job, request.location(), request.tables().isEmpty(), kind, error));
+        return Optional.of(
+                of(job, request.location().toString(), request.tables().isEmpty(), kind, error));
     }
 
     /** Reads a failed job of the schedule. Empty unless it was to begin a backup. */

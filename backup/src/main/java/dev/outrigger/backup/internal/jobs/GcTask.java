@@ -13,10 +13,9 @@ import dev.outrigger.backup.internal.maintenance.RetentionRule;
 import dev.outrigger.backup.internal.maintenance.WriterState;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
-import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,34 +75,35 @@ public final class GcTask extends MaintenanceTask {
     }
 
     @Override
-    TaskResult run(MaintenanceRequest request, ObjectStore store, TaskControl control)
+    TaskResult run(MaintenanceRequest request, BackupRepository repository, TaskControl control)
             throws IOException, RejectedRequestException {
         if (request.backup().isPresent() && !request.unfinished()) {
-            return removeFiles(request.backup().get(), request, store, control);
+            return removeFiles(request.backup().get(), request, repository, control);
         }
         Optional<RetentionRule> rule =
                 request.selection().isPresent() ? Optional.empty() : policies.retention(request.location());
         if (!request.dryRun()) {
-            storeAccess.probe(request.location(), store);
-            Duration longestRestore = new MarkerCleanup(backupContext, store, hasRestoreEnded, control).run();
+            storeAccess.probe(repository);
+            Duration longestRestore = new MarkerCleanup(backupContext, repository, hasRestoreEnded, control).run();
             metrics.recordLongestRestore(request.location(), longestRestore);
         }
         boolean ownIsEnough = request.afterBackup() && !isCollectionDue(request.location());
         // Until this job has ended, the next one is a whole collection: it removes what this one leaves if the store
         // fails.
         Long lastCollection = request.dryRun() ? null : lastCollections.remove(request.location());
-        BackupExpiration expiration = new BackupExpiration(backupContext, store, control);
+        BackupExpiration expiration = new BackupExpiration(backupContext, repository, control);
         List<BackupId> expired = request.selection().isPresent()
-                ? expiration.run(request.selection().get(), request.dryRun())
-                : expiration.run(rule, request.dryRun());
+                ? expiration.run(request.selection().get())
+                : expiration.run(rule);
         GcResult collected = ownIsEnough
-                ? removeExpired(request.location(), expired, expiration, store, control)
-                : collect(request, expired, store, control);
+                ? removeExpired(request.location(), expired, expiration, repository, control)
+                : collect(request, expired, repository, control);
         if (ownIsEnough && lastCollection != null) {
             lastCollections.put(request.location(), lastCollection);
         }
-        metrics.damage().recordAll(request.location(), new VerificationRecords(store).damaged());
-        CompletedRehearsal.read(store, backupContext.writer())
+        metrics.damage()
+                .recordAll(request.location(), repository.verifications().damaged());
+        CompletedRehearsal.read(repository, backupContext.writer())
                 .ifPresent(proven -> metrics.rehearsals().record(request.location(), proven));
         return TaskResult.of(json -> {
             CatalogJson.write(json, collected);
@@ -120,20 +120,19 @@ public final class GcTask extends MaintenanceTask {
             Location location,
             List<BackupId> expired,
             BackupExpiration expiration,
-            ObjectStore store,
+            BackupRepository repository,
             TaskControl control)
             throws IOException {
         metrics.recordBackups(location, backupContext.writer(), expiration.remaining());
-        return new BackupDeletion(backupContext, store).finish(expired, control);
+        return new BackupDeletion(backupContext, repository).finish(expired, control);
     }
 
-    private GcResult collect(MaintenanceRequest request, List<BackupId> expired, ObjectStore store, TaskControl control)
+    private GcResult collect(
+            MaintenanceRequest request, List<BackupId> expired, BackupRepository repository, TaskControl control)
             throws IOException {
         long begin = nanoTime.getAsLong();
-        GarbageCollection collection =
-                new GarbageCollection(backupContext, store, request.location().toString(), cache, jobs, control);
-        GcResult collected =
-                request.dryRun() ? collection.dryRun(request.backup(), expired) : collection.run(request.backup());
+        GarbageCollection collection = new GarbageCollection(backupContext, repository, cache, jobs, control);
+        GcResult collected = collection.run(request.backup(), expired);
         metrics.recordBackups(request.location(), collection.totals());
         metrics.recordGc(request.location(), request.dryRun() ? 0 : collected.abortedUploads(), collected.orphans());
         if (!request.dryRun()) {
@@ -142,9 +141,10 @@ public final class GcTask extends MaintenanceTask {
         return collected;
     }
 
-    private TaskResult removeFiles(BackupId id, MaintenanceRequest request, ObjectStore store, TaskControl control)
+    private TaskResult removeFiles(
+            BackupId id, MaintenanceRequest request, BackupRepository repository, TaskControl control)
             throws IOException {
-        BackupDeletion deletion = new BackupDeletion(backupContext, store);
+        BackupDeletion deletion = new BackupDeletion(backupContext, repository);
         GcResult removed = request.dryRun() ? deletion.dryRun(id, control) : deletion.finish(id, control);
         if (!request.dryRun()) {
             metrics.damage().remove(request.location(), id);

@@ -4,10 +4,10 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
@@ -25,11 +25,10 @@ import java.util.stream.Stream;
  * location is opened, and so before a listing, a restore or a retention rule could take a damaged backup for a good one. Safe for use by many
  * threads.
  */
-public final class LegacyDamage implements StoreAccess.StoreOpener {
+public final class LegacyDamage {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final StoreAccess.StoreOpener opener;
     private final BackupContext context;
 
     /** Until they are stored. */
@@ -37,8 +36,7 @@ public final class LegacyDamage implements StoreAccess.StoreOpener {
 
     private final Set<Backup> logged = ConcurrentHashMap.newKeySet();
 
-    public LegacyDamage(StoreAccess.StoreOpener opener, BackupContext context) {
-        this.opener = opener;
+    public LegacyDamage(BackupContext context) {
         this.context = context;
     }
 
@@ -76,21 +74,20 @@ public final class LegacyDamage implements StoreAccess.StoreOpener {
         findings.values().removeIf(finding -> finding.result().isFine());
     }
 
-    @Override
-    public ObjectStore open(Location location) throws IOException {
-        ObjectStore store = opener.open(location);
+    /** Stores what is known about the backups at a location that was just opened. */
+    public void store(BackupRepository repository) {
         findings.forEach((backup, finding) -> {
-            if (backup.location().equals(location)) {
-                store(backup, finding, store);
+            if (backup.location().equals(repository.location())) {
+                store(backup, finding, repository);
             }
         });
-        return store;
     }
 
     /** A location that can only be read must still serve restores. So a failure is only logged, and the next use tries again. */
-    private void store(Backup backup, Finding finding, ObjectStore store) {
+    private void store(Backup backup, Finding finding, BackupRepository repository) {
         try {
-            new BackupVerifier(context, store, JobControl.NONE).recordEarlierDamage(finding.result(), finding.time());
+            new BackupVerifier(context, repository, JobControl.NONE)
+                    .recordEarlierDamage(finding.result(), finding.time());
             findings.remove(backup);
         } catch (IOException | RuntimeException e) {
             if (logged.add(backup)) {

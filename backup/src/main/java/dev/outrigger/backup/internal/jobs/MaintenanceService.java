@@ -18,14 +18,11 @@ import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
-import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.internal.repository.VerificationRecords;
-import dev.outrigger.backup.internal.repository.WriterIndex;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.RehearsalSpace;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskRequest;
@@ -71,36 +68,28 @@ public final class MaintenanceService {
 
     BackupPage list(Location location, int limit, Optional<String> cursor)
             throws IOException, RejectedRequestException {
-        try (ObjectStore store = storeAccess.open(location)) {
-            return catalog(store, location).list(limit, cursor);
+        try (BackupRepository repository = storeAccess.open(location)) {
+            return new BackupCatalog(context, policies.retention(location), repository, cache).list(limit, cursor);
         }
     }
 
     /** Returns all about one backup, as {@link CatalogJson#backup} writes it. */
     byte[] describe(BackupId id, Location location) throws IOException, RejectedRequestException {
-        try (ObjectStore store = storeAccess.open(location)) {
-            Manifest manifest = manifest(id, store);
+        try (BackupRepository repository = storeAccess.open(location)) {
+            Manifest manifest = repository.manifests().requireLatest(id);
             boolean isOwn = manifest.origin()
                     .filter(origin -> origin.writer().equals(context.writer()))
                     .isPresent();
             Optional<String> retention = isOwn
-                    ? new BackupExpiration(context, store, JobControl.NONE)
+                    ? new BackupExpiration(context, repository, JobControl.NONE)
                             .describe(manifest.id(), policies.retention(location))
                     : Optional.empty();
             return CatalogJson.backup(
                     manifest,
-                    new VerificationRecords(store).last(manifest.id()),
+                    repository.verifications().last(manifest.id()),
                     retention,
-                    new BackupMarkers(store).restores(manifest.id()));
+                    repository.markers().restores(manifest.id()));
         }
-    }
-
-    private Manifest manifest(BackupId id, ObjectStore store) throws IOException, RejectedRequestException {
-        return BackupCatalog.manifest(new StoredManifests(store, context.signer()), id);
-    }
-
-    private BackupCatalog catalog(ObjectStore store, Location location) {
-        return new BackupCatalog(context, policies.retention(location), store, location.toString(), cache);
     }
 
     /**
@@ -110,9 +99,9 @@ public final class MaintenanceService {
      *     it
      */
     void forgetRestore(BackupId id, RestoreId restore, Location location) throws IOException, RejectedRequestException {
-        try (ObjectStore store = storeAccess.open(location)) {
-            BackupMarkers markers = new BackupMarkers(store);
-            BackupMarker found = markers.restores(new StoredManifests(store, context.signer()).latest(id)).stream()
+        try (BackupRepository repository = storeAccess.open(location)) {
+            BackupMarkers markers = repository.markers();
+            BackupMarker found = markers.restores(repository.manifests().latest(id)).stream()
                     .filter(marker -> marker.name().key().equals(restore.value()))
                     .findFirst()
                     .orElseThrow(() -> new RejectedRequestException(
@@ -132,8 +121,8 @@ public final class MaintenanceService {
 
     /** Submits a job that reads every byte of a backup. */
     Task verify(BackupId id, Location location) throws IOException, RejectedRequestException {
-        try (ObjectStore store = storeAccess.open(location)) {
-            return submit(VerifyTask.TYPE, manifest(id, store), location);
+        try (BackupRepository repository = storeAccess.open(location)) {
+            return submit(VerifyTask.TYPE, repository.manifests().requireLatest(id), location);
         }
     }
 
@@ -143,9 +132,9 @@ public final class MaintenanceService {
      * @throws RejectedRequestException with {@code NO_SPACE} if it would fail for lack of space
      */
     Task prove(BackupId id, Location location) throws Exception {
-        try (ObjectStore store = storeAccess.open(location)) {
-            Manifest backup = manifest(id, store);
-            rehearsalSpace.require(backup, store);
+        try (BackupRepository repository = storeAccess.open(location)) {
+            Manifest backup = repository.manifests().requireLatest(id);
+            rehearsalSpace.require(backup, repository);
             return submit(RehearsalTask.TYPE, backup, location);
         }
     }
@@ -163,15 +152,11 @@ public final class MaintenanceService {
      */
     Task delete(BackupId id, Location location, boolean last, boolean dryRun)
             throws IOException, RejectedRequestException {
-        try (ObjectStore store = storeAccess.open(location)) {
-            BackupId stored = new StoredManifests(store, context.signer()).latest(id);
-            BackupDeletion deletion = new BackupDeletion(context, store);
-            new MarkerCleanup(context, store, hasRestoreEnded, JobControl.NONE).removeEnded(stored);
-            if (!dryRun) {
-                deletion.begin(stored, last);
-            } else {
-                deletion.requireDeletable(stored, last);
-            }
+        try (BackupRepository repository = storeAccess.open(location)) {
+            BackupId stored = repository.manifests().latest(id);
+            BackupRepository changed = dryRun ? repository.dryRun() : repository;
+            new MarkerCleanup(context, changed, hasRestoreEnded, JobControl.NONE).removeEnded(stored);
+            new BackupDeletion(context, changed).begin(stored, last);
             return submitGc(new MaintenanceRequest(location, Optional.of(stored), false, dryRun));
         }
     }
@@ -184,14 +169,14 @@ public final class MaintenanceService {
      */
     Task deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
             throws IOException, RejectedRequestException {
-        try (ObjectStore store = storeAccess.open(location)) {
+        try (BackupRepository repository = storeAccess.open(location)) {
             if (!own && selection.writer().equals(context.writer())) {
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
                         "writer: '" + selection.writer()
                                 + "' is that of this node (expected: another one, or own=true)");
             }
-            BackupSelection existing = selection.withEnd(new WriterIndex(store).next(selection.writer()));
+            BackupSelection existing = selection.withEnd(repository.index().next(selection.writer()));
             return submitGc(
                     new MaintenanceRequest(location, Optional.empty(), false, Optional.of(existing), dryRun, false));
         }
@@ -199,9 +184,9 @@ public final class MaintenanceService {
 
     /** Submits a job that removes the files of an unfinished backup whose writer is dead, for instance a writer on another node. */
     Task deleteUnfinished(BackupId id, Location location, boolean dryRun) throws IOException, RejectedRequestException {
-        try (ObjectStore store = storeAccess.open(location)) {
-            BackupId stored = new StoredManifests(store, context.signer()).latest(id);
-            new GarbageCollection(context, store, location.toString(), cache, this::writerState, JobControl.NONE)
+        try (BackupRepository repository = storeAccess.open(location)) {
+            BackupId stored = repository.manifests().latest(id);
+            new GarbageCollection(context, repository, cache, this::writerState, JobControl.NONE)
                     .requireUnfinished(stored);
             return submitGc(new MaintenanceRequest(location, Optional.of(stored), true, dryRun));
         }

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskHandler;
@@ -21,15 +21,15 @@ abstract class MaintenanceTask implements TaskHandler {
         this.storeAccess = storeAccess;
     }
 
-    abstract TaskResult run(MaintenanceRequest request, ObjectStore store, TaskControl control)
+    abstract TaskResult run(MaintenanceRequest request, BackupRepository repository, TaskControl control)
             throws IOException, RejectedRequestException;
 
     @Override
     public final TaskResult run(TaskContext context) throws TaskFailure {
         MaintenanceRequest request = MaintenanceRequest.decode(context.task().payload());
         TaskControl control = new TaskControl(context, bytes -> {});
-        try (ObjectStore store = storeAccess.open(request.location())) {
-            return run(request, store, control);
+        try (BackupRepository repository = storeAccess.open(request.location())) {
+            return run(request, request.dryRun() ? repository.dryRun() : repository, control);
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.RESTORING) {
                 throw TaskFailure.waiting("a restore has priority; this job begins again after it", e);

@@ -16,16 +16,14 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
-import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.restore.BackupTable;
 import dev.outrigger.backup.internal.restore.TableRehearsal;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskResult;
@@ -82,18 +80,18 @@ public final class RehearsalTask extends MaintenanceTask {
          * Runs the rehearsal. Leaves nothing behind.
          *
          * @param id of the rehearsal of the whole backup
-         * @param store at the location of the backup; left open
          * @return false if the host cannot open a table beside the live ones
          * @throws RejectedRequestException if the rehearsal has failed
          * @throws IOException if the store fails
          */
-        boolean run(RestoreId id, BackupTable source, ManifestTable table, ObjectStore store, JobControl control)
+        boolean run(
+                RestoreId id, BackupTable source, ManifestTable table, BackupRepository repository, JobControl control)
                 throws IOException, RejectedRequestException;
 
         /** Returns a rehearsal of all shards on this node. */
         static Rehearsal onThisNode(RestoreContext context) {
-            return (id, source, table, store, control) ->
-                    new TableRehearsal(context, id, source, store, control).run(table, table.shards());
+            return (id, source, table, repository, control) ->
+                    new TableRehearsal(context, id, source, repository, control).run(table, table.shards());
         }
     }
 
@@ -105,25 +103,25 @@ public final class RehearsalTask extends MaintenanceTask {
     }
 
     @Override
-    TaskResult run(MaintenanceRequest request, ObjectStore store, TaskControl control)
+    TaskResult run(MaintenanceRequest request, BackupRepository repository, TaskControl control)
             throws IOException, RejectedRequestException {
         Optional<BackupId> id =
-                request.backup().isPresent() ? request.backup() : BackupCatalog.newestGood(backupContext, store);
+                request.backup().isPresent() ? request.backup() : BackupCatalog.newestGood(backupContext, repository);
         if (id.isEmpty()) {
             control.log("there is no good backup to prove");
             return TaskResult.none();
         }
-        return run(request.location(), id.get(), store, control);
+        return run(request.location(), id.get(), repository, control);
     }
 
-    private TaskResult run(Location location, BackupId id, ObjectStore store, TaskControl control)
+    private TaskResult run(Location location, BackupId id, BackupRepository repository, TaskControl control)
             throws IOException, RejectedRequestException {
         RestoreId restore = new RestoreId(control.job().value());
         boolean ended = true;
         try {
             // The marker has a new name, because the removal of an earlier one may reach the store late.
-            protection.begin(store, id, new RestoreId(backupContext.newToken()), Optional.of(control.job()));
-            return prove(location, manifest(id, store), restore, store, control);
+            protection.begin(repository, id, new RestoreId(backupContext.newToken()), Optional.of(control.job()));
+            return prove(location, manifest(id, repository), restore, repository, control);
         } catch (JobStoppedException e) {
             ended = control.isLastAttempt(e);
             if (ended && !control.isCanceled()) {
@@ -154,34 +152,29 @@ public final class RehearsalTask extends MaintenanceTask {
         LOG.warn("Backup {} could not be proven. The node and its tables are not affected: {}", id, e.getMessage());
     }
 
-    private Manifest manifest(BackupId id, ObjectStore store) throws IOException, RejectedRequestException {
-        Manifest backup = BackupCatalog.manifest(new StoredManifests(store, backupContext.signer()), id);
-        if (!backup.product().name().equals(backupContext.product().name())) {
-            throw new RejectedRequestException(
-                    Reason.UNUSABLE,
-                    "product: '" + backup.product().name() + "' (expected: '"
-                            + backupContext.product().name() + "')");
-        }
+    private Manifest manifest(BackupId id, BackupRepository repository) throws IOException, RejectedRequestException {
+        Manifest backup = repository.manifests().requireLatest(id);
+        RejectedRequestException.requireProduct(backup, backupContext.product().name());
         return backup;
     }
 
     private TaskResult prove(
-            Location location, Manifest backup, RestoreId restore, ObjectStore store, TaskControl control)
+            Location location, Manifest backup, RestoreId restore, BackupRepository repository, TaskControl control)
             throws IOException, RejectedRequestException {
         long begin = nanoTime.getAsLong();
-        List<VerificationName> earlier = new VerificationRecords(store).of(backup.id());
-        BackupVerifier verifier = new BackupVerifier(backupContext, store, control);
+        List<VerificationName> earlier = repository.verifications().of(backup.id());
+        BackupVerifier verifier = new BackupVerifier(backupContext, repository, control);
         long compared = 0;
         List<ManifestTable> tables = restorable(smallestFirst(backup), control);
         control.total(backup.rawBytes(), backup.shardCount());
         for (ManifestTable table : tables) {
             control.phase(
                     "table " + table.name(), table.rawBytes(), table.shards().size());
-            BackupTable source = new BackupTable(location.toString(), backup.id(), table.name());
-            if (!rehearsal.run(restore, source, table, store, control)) {
+            BackupTable source = new BackupTable(backup.id(), table.name());
+            if (!rehearsal.run(restore, source, table, repository, control)) {
                 return read(location, backup, verifier);
             }
-            long fingerprints = fingerprints(table, store);
+            long fingerprints = fingerprints(table, repository);
             compared += fingerprints;
             control.log("table " + table.name() + " was restored beside the live tables; " + fingerprints + " of "
                     + table.shards().size() + " shards had a fingerprint to compare");
@@ -192,7 +185,7 @@ public final class RehearsalTask extends MaintenanceTask {
                 Duration.ofNanos(nanoTime.getAsLong() - begin),
                 backup.timestamp());
         if (verifier.recordRestore(backup, earlier)) {
-            write(proven, store);
+            write(proven, repository);
         }
         metrics.rehearsals().record(location, proven);
         control.recordRate(storeAccess.readRates(), location, true);
@@ -219,23 +212,23 @@ public final class RehearsalTask extends MaintenanceTask {
         return restorable;
     }
 
-    private void write(CompletedRehearsal proven, ObjectStore store) {
+    private void write(CompletedRehearsal proven, BackupRepository repository) {
         try {
-            proven.write(store, backupContext.writer());
+            proven.write(repository, backupContext.writer());
         } catch (IOException e) {
             LOG.warn("The metrics will not know after a restart that backup {} was proven", proven.backup(), e);
         }
     }
 
     /** Returns how many shards had a fingerprint at the snapshot. */
-    private long fingerprints(ManifestTable table, ObjectStore store) throws IOException, RejectedRequestException {
+    private long fingerprints(ManifestTable table, BackupRepository repository)
+            throws IOException, RejectedRequestException {
         try {
-            return new StoredManifests(store, backupContext.signer())
-                    .metadata(table).shards().stream()
-                            .filter(shard -> shard.fingerprint().isPresent())
-                            .count();
+            return repository.manifests().metadata(table).shards().stream()
+                    .filter(shard -> shard.fingerprint().isPresent())
+                    .count();
         } catch (BadManifestException e) {
-            throw new RejectedRequestException(Reason.UNUSABLE, String.valueOf(e.getMessage()));
+            throw RejectedRequestException.unusable(e);
         }
     }
 

@@ -8,11 +8,11 @@ import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.RestoredTable;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;
@@ -50,9 +50,9 @@ public final class RestoreProtection {
      * @throws RejectedRequestException with {@code CONFLICT} if the backup is being deleted
      * @throws IOException if the store fails
      */
-    boolean begin(ObjectStore store, BackupId backup, RestoreId restore, Optional<TaskId> job)
+    boolean begin(BackupRepository repository, BackupId backup, RestoreId restore, Optional<TaskId> job)
             throws IOException, RejectedRequestException {
-        BackupMarkers markers = new BackupMarkers(store);
+        BackupMarkers markers = repository.markers();
         MarkerName name = name(backup, restore);
         Instant since = markers.read(List.of(name)).stream()
                 .map(BackupMarker::since)
@@ -77,8 +77,8 @@ public final class RestoreProtection {
 
     /** Protects the backup again when an attempt of its job begins. If that is not possible, the log of the job or of the node says so. */
     public void renew(String location, BackupId backup, RestoreId restore, TaskId job, JobControl control) {
-        try (ObjectStore store = storeAccess.open(location)) {
-            if (!begin(store, backup, restore, Optional.of(job))) {
+        try (BackupRepository repository = storeAccess.open(location)) {
+            if (!begin(repository, backup, restore, Optional.of(job))) {
                 control.log("backup " + backup.clientId()
                         + " is not protected from deletion while it is restored: the location cannot be written");
             }
@@ -104,13 +104,13 @@ public final class RestoreProtection {
                 .filter(table -> table.status().equals("completed"))
                 .map(RestoredTable::name)
                 .toList();
-        try (ObjectStore store = storeAccess.open(Location.parse(location))) {
+        try (BackupRepository repository = storeAccess.open(location)) {
             MarkerName name = name(backup, restore);
-            if (store.stat(name.file()).isPresent()) { // Where the location cannot be written, there is none.
-                new BackupMarkers(store).remove(name);
+            if (repository.stat(name.file()).isPresent()) { // Where the location cannot be written, there is none.
+                repository.markers().remove(name);
             }
             if (!restored.isEmpty()) {
-                DroppedTables.remove(store, context.writer(), restored);
+                DroppedTables.remove(repository, context.writer(), restored);
             }
         } catch (IOException | RejectedRequestException | RuntimeException e) {
             LOG.warn(
@@ -125,8 +125,8 @@ public final class RestoreProtection {
 
     /** Ends the protection by all attempts of a job, each of which has its own marker. */
     void end(Location location, BackupId backup, TaskId job) {
-        try (ObjectStore store = storeAccess.open(location)) {
-            BackupMarkers markers = new BackupMarkers(store);
+        try (BackupRepository repository = storeAccess.open(location)) {
+            BackupMarkers markers = repository.markers();
             for (BackupMarker marker : markers.restores(backup)) {
                 if (marker.jobId().equals(Optional.of(job.value()))) {
                     markers.remove(marker.name());

@@ -96,7 +96,9 @@ public final class RestoreRoutes {
         Optional<DryRun> depth = checked.depth();
         RestoreRequest restore = ErrorMapping.parse(() -> read(BackupRequestBody.object(request)));
         jobResponse.requireAccepting();
-        request.notes().operation("restore " + restore.backup()).backend(restore.location());
+        request.notes()
+                .operation("restore " + restore.backup())
+                .backend(restore.location().toString());
         if (depth.isPresent()) {
             return dryRun(restore, depth.get(), checked);
         }
@@ -114,7 +116,7 @@ public final class RestoreRoutes {
             return Response.json(
                     200, BackupJson.dryRun(Optional.empty(), preview, estimate, "checked", checked::writeWarnings));
         }
-        Task job = maintenance.verify(restore.backup(), StoreAccess.parseLocation(restore.location()));
+        Task job = maintenance.verify(restore.backup(), restore.location());
         return jobResponse.accepted(
                 job, BackupJson.dryRun(Optional.of(job.id()), preview, estimate, "triggered", checked::writeWarnings));
     }
@@ -131,7 +133,7 @@ public final class RestoreRoutes {
         }
         return new RestoreRequest(
                 BackupId.ofClient(body.string("backup_id")),
-                StoreAccess.parseLocation(body.string("location")).toString(),
+                StoreAccess.parseLocation(body.string("location")),
                 tables,
                 mode,
                 renamed(body));

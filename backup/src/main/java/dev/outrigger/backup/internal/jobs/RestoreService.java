@@ -2,9 +2,8 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.maintenance.BackupCatalog;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.DryRun;
 import dev.outrigger.backup.internal.restore.OrphanedStaging;
 import dev.outrigger.backup.internal.restore.RestoreJob;
@@ -20,8 +19,6 @@ import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import java.io.IOException;
@@ -87,13 +84,13 @@ public final class RestoreService {
         RestoreId restore = newId();
         submitting.add(restore);
         context.priority().restoreBegins();
-        try (ObjectStore store = open(request)) {
-            RestoreRequest stored = requireBackup(request, store);
-            protection.begin(store, stored.backup(), restore, Optional.empty());
+        try (BackupRepository repository = storeAccess.open(request.location())) {
+            RestoreRequest stored = requireBackup(request, repository);
+            protection.begin(repository, stored.backup(), restore, Optional.empty());
             try {
-                return submit(planner(store).plan(restore, stored, DryRun.METADATA));
+                return submit(planner(repository).plan(restore, stored, DryRun.METADATA));
             } catch (Exception e) {
-                protection.end(stored.location(), stored.backup(), restore);
+                protection.end(stored.location().toString(), stored.backup(), restore);
                 throw e;
             }
         } finally {
@@ -117,36 +114,32 @@ public final class RestoreService {
 
     /** Checks a restore without running it. */
     RestorePreview dryRun(RestoreRequest request, DryRun depth) throws Exception {
-        try (ObjectStore store = open(request)) {
-            RestoreRequest stored = requireBackup(request, store);
-            RestorePlanner planner = planner(store);
+        try (BackupRepository repository = storeAccess.open(request.location())) {
+            RestoreRequest stored = requireBackup(request, repository);
+            RestorePlanner planner = planner(repository);
             return planner.preview(stored, planner.plan(newId(), stored, depth));
         }
     }
 
     /** Estimates how long a restore takes, from what this process has read at its location; empty if that was nothing comparable. */
     Optional<Duration> estimate(RestoreRequest request, RestorePreview preview) {
-        return storeAccess.readRates().estimate(Location.parse(request.location()), preview.restoredBytes());
+        return storeAccess.readRates().estimate(request.location(), preview.restoredBytes());
     }
 
     private static RestoreId newId() {
         return new RestoreId(UUID.randomUUID().toString());
     }
 
-    private ObjectStore open(RestoreRequest request) throws IOException, RejectedRequestException {
-        return storeAccess.open(StoreAccess.parseLocation(request.location()));
-    }
-
-    private RestorePlanner planner(ObjectStore store) {
+    private RestorePlanner planner(BackupRepository repository) {
         LocalShards localShards = coordinator.isPresent() ? coordinator.get() : (table, shard) -> true;
-        return new RestorePlanner(context, store, localShards);
+        return new RestorePlanner(context, repository, localShards);
     }
 
     /** Checks that the backup exists, before anything is written. Replaces the client's id by that under which the backup is stored. */
-    private RestoreRequest requireBackup(RestoreRequest request, ObjectStore store)
+    private RestoreRequest requireBackup(RestoreRequest request, BackupRepository repository)
             throws IOException, RejectedRequestException {
-        return request.withBackup(BackupCatalog.manifest(new StoredManifests(store, context.signer()), request.backup())
-                .id());
+        return request.withBackup(
+                repository.manifests().requireLatest(request.backup()).id());
     }
 
     /**
@@ -214,7 +207,7 @@ public final class RestoreService {
 
     private void recover(RestorePlan plan) throws IOException {
         RestoreId restore = plan.restore();
-        RestoreJob job = new RestoreJob(context, restore, storeAccess::open);
+        RestoreJob job = new RestoreJob(context, restore, storeAccess);
         List<Task> tasks = RestoreTask.jobs(queue, restore);
         if (tasks.isEmpty() || tasks.stream().anyMatch(RestoreService::willRunAgain)) {
             restoreGate.track(restore, job.missingTables());

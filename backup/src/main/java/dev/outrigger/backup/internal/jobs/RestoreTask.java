@@ -119,7 +119,7 @@ public final class RestoreTask implements TaskHandler {
 
     private TaskResult attempt(TaskContext context, TaskControl control, RestorePlan plan)
             throws IOException, TaskFailure {
-        RestoreJob job = new RestoreJob(restoreContext, plan.restore(), storeAccess::open);
+        RestoreJob job = new RestoreJob(restoreContext, plan.restore(), storeAccess);
         try {
             control.throwIfStopped();
             restoreGate.track(plan.restore(), job.missingTables());

@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationFormatException;
 import dev.outrigger.backup.store.LocationNotAllowedException;
@@ -11,16 +13,19 @@ import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
- * Opens backup stores. Checks that a location is below an allowed root, and probes a store before the first write. Safe for use by many
+ * Opens repositories. Checks that a location is below an allowed root, and probes a store before the first write. Safe for use by many
  * threads.
  */
-public final class StoreAccess {
+public final class StoreAccess implements BackupRepository.Opener {
 
     private static final String UNAVAILABLE = "the store of backups does not answer, or refuses";
 
     private final StoreOpener opener;
+    private final ManifestSigner signer;
+    private final Consumer<BackupRepository> whenOpened;
     private final String nodeId;
     private final boolean unconditionalAllowed;
 
@@ -32,9 +37,19 @@ public final class StoreAccess {
 
     private final ReadRates readRates = new ReadRates();
 
-    /** @param unconditionalAllowed whether stores without conditional writes are accepted */
-    public StoreAccess(StoreOpener opener, String nodeId, boolean unconditionalAllowed) {
+    /**
+     * @param whenOpened receives each repository before its user does; must not throw
+     * @param unconditionalAllowed whether stores without conditional writes are accepted
+     */
+    public StoreAccess(
+            StoreOpener opener,
+            ManifestSigner signer,
+            Consumer<BackupRepository> whenOpened,
+            String nodeId,
+            boolean unconditionalAllowed) {
         this.opener = opener;
+        this.signer = signer;
+        this.whenOpened = whenOpened;
         this.nodeId = nodeId;
         this.unconditionalAllowed = unconditionalAllowed;
     }
@@ -70,17 +85,19 @@ public final class StoreAccess {
         }
     }
 
-    /** Opens the store at a location for reading; the caller closes it. */
-    public ObjectStore open(Location location) throws IOException, RejectedRequestException {
+    /** Opens the repository at a location; the caller closes it. */
+    public BackupRepository open(Location location) throws IOException, RejectedRequestException {
         try {
-            return opener.open(location);
+            BackupRepository repository = new BackupRepository(location, opener.open(location), signer);
+            whenOpened.accept(repository);
+            return repository;
         } catch (LocationNotAllowedException e) {
             throw new RejectedRequestException(Reason.NOT_ALLOWED, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Does the same for a location in canonical form. */
-    public ObjectStore open(String location) throws IOException, RejectedRequestException {
+    @Override
+    public BackupRepository open(String location) throws IOException, RejectedRequestException {
         return open(parseLocation(location));
     }
 
@@ -94,13 +111,12 @@ public final class StoreAccess {
      *
      * @throws RejectedRequestException if the store is not suitable for writing
      */
-    public StoreCapabilities capabilities(Location location, ObjectStore store)
-            throws IOException, RejectedRequestException {
-        StoreCapabilities capabilities = probe(location, store);
+    public StoreCapabilities capabilities(BackupRepository repository) throws IOException, RejectedRequestException {
+        StoreCapabilities capabilities = probe(repository);
         if (!capabilities.conditionalPut() && !unconditionalAllowed) {
             throw new RejectedRequestException(
                     Reason.UNSUPPORTED,
-                    "location: '" + location
+                    "location: '" + repository.location()
                             + "' has no conditional writes (expected: a store that honours If-None-Match, or a host that"
                             + " calls allowUnconditionalStore())");
         }
@@ -108,11 +124,12 @@ public final class StoreAccess {
     }
 
     /** Probes a location once in each process. That also removes the files that an interrupted probe of an earlier process has left. */
-    StoreCapabilities probe(Location location, ObjectStore store) throws IOException {
+    StoreCapabilities probe(BackupRepository repository) throws IOException {
+        Location location = repository.location();
         synchronized (probeLocks.computeIfAbsent(location, key -> new Object())) {
             StoreCapabilities capabilities = knownCapabilities.get(location);
             if (capabilities == null) {
-                capabilities = store.probe(nodeId);
+                capabilities = repository.probe(nodeId);
                 knownCapabilities.put(location, capabilities);
             }
             return capabilities;

@@ -7,8 +7,8 @@ import dev.outrigger.backup.internal.maintenance.Scrub;
 import dev.outrigger.backup.internal.maintenance.ScrubResult;
 import dev.outrigger.backup.internal.maintenance.VerifiedBackup;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,28 +35,29 @@ public final class VerifyTask extends MaintenanceTask {
     }
 
     @Override
-    TaskResult run(MaintenanceRequest request, ObjectStore store, TaskControl control)
+    TaskResult run(MaintenanceRequest request, BackupRepository repository, TaskControl control)
             throws IOException, RejectedRequestException {
         TaskResult result = request.backup().isPresent()
-                ? verify(request.backup().get(), request.location(), store, control)
-                : verifyAll(request.location(), store, control);
+                ? verify(request.backup().get(), request.location(), repository, control)
+                : verifyAll(request.location(), repository, control);
         control.recordRate(storeAccess.readRates(), request.location(), false);
         return result;
     }
 
-    private TaskResult verify(BackupId backup, Location location, ObjectStore store, TaskControl control)
+    private TaskResult verify(BackupId backup, Location location, BackupRepository repository, TaskControl control)
             throws IOException, RejectedRequestException {
-        BackupVerifier verifier = new BackupVerifier(backupContext, store, control);
+        BackupVerifier verifier = new BackupVerifier(backupContext, repository, control);
         verifier.announceTotal(List.of(backup));
         VerifiedBackup verified = verifier.verify(backup);
         metrics.record(location, verified.result());
         return TaskResult.of(json -> CatalogJson.write(json, verified));
     }
 
-    private TaskResult verifyAll(Location location, ObjectStore store, TaskControl control) throws IOException {
+    private TaskResult verifyAll(Location location, BackupRepository repository, TaskControl control)
+            throws IOException {
         List<VerifiedBackup> verified = new ArrayList<>();
         try {
-            ScrubResult result = new Scrub(backupContext, store, verified::add, control).run();
+            ScrubResult result = new Scrub(backupContext, repository, verified::add, control).run();
             metrics.recordAll(location, result.damaged()); // Forgets the backups that other nodes have deleted.
             return TaskResult.of(json -> CatalogJson.write(json, result));
         } finally {

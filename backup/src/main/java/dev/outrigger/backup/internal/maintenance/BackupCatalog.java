@@ -7,13 +7,11 @@ import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.MarkerName;
-import dev.outrigger.backup.internal.repository.BackupMarkers;
-import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
-import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,29 +34,20 @@ public final class BackupCatalog {
 
     private final BackupContext context;
     private final Optional<RetentionRule> rule;
-    private final ObjectStore store;
-    private final String location;
-    private final StoredManifests manifests;
+    private final BackupRepository repository;
     private final CatalogCache cache;
 
     /**
      * @param context the same for all users of the cache
      * @param rule for the retention of backups at the location, if it has one
-     * @param store at the location; left open
-     * @param location in canonical form
      * @param cache of manifests, shared by all locations
      */
     public BackupCatalog(
-            BackupContext context,
-            Optional<RetentionRule> rule,
-            ObjectStore store,
-            String location,
-            CatalogCache cache) {
+            BackupContext context, Optional<RetentionRule> rule, BackupRepository repository, CatalogCache cache) {
         this.context = context;
         this.rule = rule;
-        this.store = store;
-        this.location = location;
-        this.manifests = new StoredManifests(store, context.signer());
+        this.repository = repository;
+
         this.cache = cache;
     }
 
@@ -82,9 +71,10 @@ public final class BackupCatalog {
             throw new RejectedRequestException(
                     Reason.MALFORMED, "limit: " + limit + " (expected: 1 to " + MAX_LIMIT + ")");
         }
-        Set<BackupId> own = new WriterIndex(store)
-                .entries(context.writer()).stream().map(WriterIndex.Entry::id).collect(Collectors.toSet());
-        CatalogScan scan = new CatalogScan(store, location, manifests, cache, own, after, limit);
+        Set<BackupId> own = repository.index().entries(context.writer()).stream()
+                .map(IndexEntry::id)
+                .collect(Collectors.toSet());
+        CatalogScan scan = new CatalogScan(repository, cache, own, after, limit);
         scan.run();
         Map<BackupId, String> retention = retention(scan.ownEntries());
         List<BackupEntry> page = scan.page().stream()
@@ -104,14 +94,13 @@ public final class BackupCatalog {
     private Map<BackupId, List<BackupMarker>> restores(List<CatalogScan.Found> page) throws IOException {
         List<MarkerName> names =
                 page.stream().flatMap(found -> found.restores().stream()).toList();
-        return new BackupMarkers(store)
-                .read(names).stream()
-                        .collect(Collectors.groupingBy(marker -> marker.name().id()));
+        return repository.markers().read(names).stream()
+                .collect(Collectors.groupingBy(marker -> marker.name().id()));
     }
 
     /** Tells people when a rule may delete the backups of this node's writer. */
     private Map<BackupId, String> retention(List<BackupEntry> own) throws IOException {
-        DroppedTables dropped = DroppedTables.read(context, store, context.writer());
+        DroppedTables dropped = DroppedTables.read(context, repository, context.writer());
         List<WriterBackup> backups = new ArrayList<>();
         for (BackupEntry entry : own) {
             if (entry.status() == EntryStatus.CORRUPT) {
@@ -131,9 +120,9 @@ public final class BackupCatalog {
 
     /** Returns of which tables of a backup a file is known to be damaged; empty if that is not completely known. */
     private Optional<Set<TableName>> damagedTables(BackupId id) throws IOException {
-        VerificationRecords verifications = new VerificationRecords(store);
+        VerificationRecords verifications = repository.verifications();
         try {
-            Optional<Manifest> manifest = manifests.read(id);
+            Optional<Manifest> manifest = repository.manifests().read(id);
             return manifest.isPresent()
                     ? verifications.damagedTables(manifest.get(), verifications.of(id))
                     : Optional.empty();
@@ -142,28 +131,8 @@ public final class BackupCatalog {
         }
     }
 
-    /**
-     * Returns the manifest of one backup.
-     *
-     * @param manifests at the location
-     * @param id as the client knows it
-     * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, {@code UNUSABLE} if its manifest is corrupt
-     * @throws IOException if the store fails
-     */
-    public static Manifest manifest(StoredManifests manifests, BackupId id)
-            throws IOException, RejectedRequestException {
-        try {
-            return manifests
-                    .read(manifests.latest(id))
-                    .filter(manifest -> manifest.status().isBackup())
-                    .orElseThrow(() -> RejectedRequestException.noBackup(id));
-        } catch (BadManifestException e) {
-            throw new RejectedRequestException(Reason.UNUSABLE, String.valueOf(e.getMessage()));
-        }
-    }
-
     /** Returns the newest backup of this node's writer that is not known to be damaged. */
-    public static Optional<BackupId> newestGood(BackupContext context, ObjectStore store) throws IOException {
-        return new WriterBackups(context, store, context.writer()).newestGood();
+    public static Optional<BackupId> newestGood(BackupContext context, BackupRepository repository) throws IOException {
+        return new WriterBackups(context, repository, context.writer()).newestGood();
     }
 }

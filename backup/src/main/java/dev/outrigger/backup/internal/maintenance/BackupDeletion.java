@@ -4,24 +4,18 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.names.DataFileName;
 import dev.outrigger.backup.internal.names.MarkerName;
-import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.RepositoryFile.BackupRecordName;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
-import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.StoredLocks;
-import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Records;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Deletes backups.
@@ -52,14 +45,13 @@ public final class BackupDeletion {
     static final int MAX_AT_ONCE = 1_000;
 
     private final BackupContext context;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final BackupMarkers markers;
 
-    /** @param store at the location; left open */
-    public BackupDeletion(BackupContext context, ObjectStore store) {
+    public BackupDeletion(BackupContext context, BackupRepository repository) {
         this.context = context;
-        this.store = store;
-        this.markers = new BackupMarkers(store);
+        this.repository = repository;
+        this.markers = repository.markers();
     }
 
     /**
@@ -73,7 +65,7 @@ public final class BackupDeletion {
      */
     public void begin(BackupId id, boolean last) throws IOException, RejectedRequestException {
         if (exists(id)) {
-            Check check = last ? Check.NONE : () -> new LastCopyCheck(context, store, Set.of()).require(id);
+            Check check = last ? Check.NONE : () -> new LastCopyCheck(context, repository, Set.of()).require(id);
             markers.decideDeletion(newMarker(id), check);
             complete(id);
         }
@@ -122,7 +114,7 @@ public final class BackupDeletion {
     private Function<BackupId, Check> checks(WriterBackups backups, Set<BackupId> marked) throws IOException {
         Optional<BackupId> damaged = backups.damagedSinceRead();
         List<WriterBackup> known = backups.known();
-        LastCopyCheck others = new LastCopyCheck(context, store, marked);
+        LastCopyCheck others = new LastCopyCheck(context, repository, marked);
         return id -> () -> {
             if (damaged.isPresent()) {
                 throw new RejectedRequestException(
@@ -130,20 +122,6 @@ public final class BackupDeletion {
             }
             others.require(id, known);
         };
-    }
-
-    /** Returns those of some backups that no restore uses now. */
-    List<BackupId> unused(List<BackupId> ids, BiConsumer<BackupId, String> rejected) throws IOException {
-        Map<BackupId, List<BackupMarker>> restores = markers.restores(Set.copyOf(ids));
-        List<BackupId> unused = new ArrayList<>();
-        for (BackupId id : ids) {
-            if (restores.containsKey(id)) {
-                rejected.accept(id, "it is being restored");
-            } else {
-                unused.add(id);
-            }
-        }
-        return unused;
     }
 
     private BackupMarker newMarker(BackupId id) {
@@ -154,61 +132,39 @@ public final class BackupDeletion {
                 context.clock().instant());
     }
 
-    /**
-     * Checks whether a backup could be deleted now.
-     *
-     * @param last as in {@link #begin(BackupId, boolean)}
-     * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, {@code CONFLICT} if it is being restored or has
-     *     the last good copy of a table
-     * @throws IOException if the store fails
-     */
-    public void requireDeletable(BackupId id, boolean last) throws IOException, RejectedRequestException {
-        if (exists(id)) {
-            if (!last) {
-                new LastCopyCheck(context, store, Set.of()).require(id);
-            }
-            markers.requireUnused(id);
-        }
-    }
-
-    /** Counts the files that a deletion of a backup would remove. */
+    /** Counts the files that a deletion of a backup would remove. Changes nothing. */
     public GcResult dryRun(BackupId id, JobControl control) throws IOException {
-        FileDeletion removal = new FileDeletion(store, control, true);
-        BackupCommit commit = new BackupCommit(context, id, store);
+        BackupRepository unchanged = repository.dryRun();
+        RemovalReport report = new RemovalReport(unchanged, control);
+        Optional<Manifest> manifest;
         try {
-            Optional<Manifest> manifest = commit.readOrMalformed();
-            if (manifest.isEmpty()) {
-                return removal.result(0);
-            }
-            removeFiles(manifest.get(), removal);
+            manifest = repository.manifests().readOrMalformed(id);
         } catch (BadManifestException e) {
-            removeFiles(commit.tombstone(ManifestStatus.DELETING), removal);
+            manifest = Optional.of(repository.commitOf(id, context).tombstone(ManifestStatus.DELETING));
         }
-        finish(List.of(id), removal);
-        return removal.result(0);
+        if (manifest.isPresent()) {
+            report.removeFiles(manifest.get());
+            report.deleted(id);
+        }
+        return report.result(0);
     }
 
     /** Returns false if the backup is deleted, but not all its files are removed. */
     private boolean exists(BackupId id) throws IOException, RejectedRequestException {
-        try {
-            return switch (new BackupCommit(context, id, store)
-                    .readOrMalformed()
-                    .orElseThrow(() -> RejectedRequestException.noBackup(id))
-                    .status()) {
-                case COMPLETED, PARTIAL -> true;
-                case DELETING -> false;
-                case DELETED, ABORTED -> throw RejectedRequestException.noBackup(id);
-            };
-        } catch (BadManifestException e) {
-            return true;
-        }
+        return switch (repository.manifests().state(id)) {
+            case EXISTS, UNREADABLE -> true;
+            case DELETING -> false;
+            case ABSENT, GONE -> throw RejectedRequestException.noBackup(id);
+        };
     }
 
     /** Replaces the manifest of a backup of which it is decided that it is deleted. */
     void complete(BackupId id) throws IOException {
-        BackupCommit commit = new BackupCommit(context, id, store);
+        BackupCommit commit = repository.commitOf(id, context);
         try {
-            Optional<Manifest> backup = commit.readOrMalformed()
+            Optional<Manifest> backup = repository
+                    .manifests()
+                    .readOrMalformed(id)
                     .filter(manifest -> manifest.status().isBackup());
             if (backup.isPresent()) {
                 commit.delete(backup.get());
@@ -231,96 +187,44 @@ public final class BackupDeletion {
 
     /** Does the same for several backups. */
     public GcResult finish(List<BackupId> ids, JobControl control) throws IOException {
-        FileDeletion removal = new FileDeletion(store, control, false);
+        RemovalReport report = new RemovalReport(repository, control);
         for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
             List<BackupId> withoutFiles = new ArrayList<>();
             for (BackupId id : ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE))) {
-                if (removeFiles(id, control, removal)) {
+                if (removeFiles(id, control, report)) {
                     withoutFiles.add(id);
                 }
             }
-            finish(withoutFiles, removal);
+            finish(withoutFiles, report);
         }
-        return removal.result(0);
+        return report.result(0);
     }
 
     /** Returns whether the backup is deleted, and its files are removed now. */
-    private boolean removeFiles(BackupId id, JobControl control, FileDeletion removal) throws IOException {
-        BackupCommit commit = new BackupCommit(context, id, store);
+    private boolean removeFiles(BackupId id, JobControl control, RemovalReport report) throws IOException {
         try {
-            Optional<Manifest> tombstone =
-                    commit.readOrMalformed().filter(manifest -> manifest.status() == ManifestStatus.DELETING);
+            Optional<Manifest> tombstone = repository
+                    .manifests()
+                    .readOrMalformed(id)
+                    .filter(manifest -> manifest.status() == ManifestStatus.DELETING);
             if (tombstone.isPresent()) {
                 control.phase("removing " + id.clientId(), tombstone.get().sizeBytes(), 0);
-                removeFiles(tombstone.get(), removal);
+                report.removeFiles(tombstone.get());
             }
             return tombstone.isPresent();
         } catch (BadManifestException e) {
-            removal.leftAlone(id, String.valueOf(e.getMessage()));
+            report.leftAlone(id, String.valueOf(e.getMessage()));
             return false;
         }
     }
 
-    /** Removes the files of a deleted backup. {@link #finish(List, FileDeletion)} must follow. */
-    void removeFiles(Manifest tombstone, FileDeletion removal) throws IOException {
-        BackupId id = tombstone.id();
-        boolean manifestWasUnreadable = tombstone.tables().isEmpty(); // Every backup has tables.
-        Stream<ObjectName> files = manifestWasUnreadable
-                ? guessFiles(id, removal).stream()
-                : tombstone.files().map(BackupFile::name);
-        removal.delete(files);
-        // Its writer may have died between the commit and the release of the lock.
-        Optional<StoredLock> lock = new StoredLocks(store, context.signer()).readOrMalformed(id);
-        if (lock.isPresent()) {
-            removal.delete(lock.get().files());
-        }
-        if (!removal.isDryRun()) {
-            store.delete(new BackupNames(id).lock());
-        }
-    }
-
     /** Removes the verification results and markers of deleted backups without files, and then the lists of their files. */
-    void finish(List<BackupId> withoutFiles, FileDeletion removal) throws IOException {
-        if (!removal.isDryRun()) {
-            removeRecords(Set.copyOf(withoutFiles));
-        }
+    void finish(List<BackupId> withoutFiles, RemovalReport report) throws IOException {
+        Records records = repository.records();
+        records.remove(records.list(BackupRecordName.class, Set.copyOf(withoutFiles)));
         for (BackupId id : withoutFiles) {
-            if (!removal.isDryRun()) {
-                new BackupCommit(context, id, store).finishDeletion();
-            }
-            removal.deleted(id);
+            repository.commitOf(id, context).finishDeletion();
+            report.deleted(id);
         }
-    }
-
-    private void removeRecords(Set<BackupId> ids) throws IOException {
-        List<ObjectName> records = new ArrayList<>();
-        store.forEach(
-                ids.stream().map(BackupNames::recordPrefix).toList(),
-                object -> VerificationName.of(object.name())
-                        .map(VerificationName::id)
-                        .or(() -> MarkerName.of(object.name()).map(MarkerName::id))
-                        .filter(ids::contains)
-                        .ifPresent(id -> records.add(object.name())));
-        for (ObjectName name : records) {
-            store.delete(name);
-        }
-    }
-
-    /** Finds files whose names end like this backup's, except those that may belong to another backup. */
-    private List<ObjectName> guessFiles(BackupId id, FileDeletion removal) throws IOException {
-        List<ObjectName> guessed = new ArrayList<>();
-        store.forEach(object -> DataFileName.of(object.name())
-                .filter(file -> file.possibleIds().contains(id))
-                .ifPresent(file -> guessed.add(object.name())));
-        StoredManifests manifests = new StoredManifests(store, context.signer());
-        List<ObjectName> own = new ArrayList<>();
-        for (ObjectName file : guessed) {
-            if (manifests.mayBelongToOther(file, id)) {
-                removal.leftAlone(id, "file " + file + " may be another backup's");
-            } else {
-                own.add(file);
-            }
-        }
-        return own;
     }
 }

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -76,17 +77,18 @@ public record BackupEntry(
                 Optional.empty());
     }
 
-    /**
-     * Returns the entry with the result of a verification. A corrupt manifest stays corrupt.
-     *
-     * @param rehearsal the last successful one
-     */
-    BackupEntry with(VerificationName verification, Optional<VerificationName> rehearsal) {
-        boolean valid = status != EntryStatus.CORRUPT && verification.outcome() != Outcome.UNREADABLE;
-        if (!valid) {
+    /** Returns the entry with the results of its verifications. A corrupt manifest stays corrupt. */
+    BackupEntry with(List<VerificationName> results) {
+        Optional<VerificationName> valid =
+                results.stream().max(VerificationName.VALIDITY).filter(name -> name.outcome() != Outcome.UNREADABLE);
+        if (status == EntryStatus.CORRUPT || valid.isEmpty()) {
             return this;
         }
-        boolean damaged = verification.outcome() == Outcome.DAMAGED;
+        boolean damaged = valid.get().outcome() == Outcome.DAMAGED;
+        Optional<Instant> restoredAt = results.stream()
+                .filter(name -> !damaged && name.outcome() == Outcome.VERIFIED_BY_RESTORE)
+                .map(VerificationName::time)
+                .max(Comparator.naturalOrder());
         return new BackupEntry(
                 id,
                 timestamp,
@@ -95,8 +97,8 @@ public record BackupEntry(
                 product,
                 origin,
                 damaged ? EntryStatus.DAMAGED : status,
-                Optional.of(verification.time()),
-                damaged ? Optional.empty() : rehearsal.map(VerificationName::time),
+                valid.map(VerificationName::time),
+                restoredAt,
                 sizeBytes,
                 retention);
     }

@@ -7,10 +7,11 @@ import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.maintenance.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.WriterIndex;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -36,14 +37,13 @@ public final class BackupExpiration {
     private static final int MAX_AT_ONCE = 100;
 
     private final BackupContext context;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final JobControl control;
     private final BackupTotals remaining = new BackupTotals();
 
-    /** @param store at the location; left open */
-    public BackupExpiration(BackupContext context, ObjectStore store, JobControl control) {
+    public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
         this.context = context;
-        this.store = store;
+        this.repository = repository;
         this.control = control;
     }
 
@@ -51,13 +51,12 @@ public final class BackupExpiration {
      * Deletes expired backups. Their files stay until the next garbage collection.
      *
      * @param rule of the location, if it has one
-     * @param dryRun whether to find the backups without deleting them
-     * @return the backups that were deleted, or would be deleted
+     * @return the backups that were deleted
      * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails
      */
-    public List<BackupId> run(Optional<RetentionRule> rule, boolean dryRun) throws IOException {
-        WriterBackups writerBackups = new WriterBackups(context, store, context.writer());
+    public List<BackupId> run(Optional<RetentionRule> rule) throws IOException {
+        WriterBackups writerBackups = new WriterBackups(context, repository, context.writer());
         List<WriterBackup> backups;
         try {
             backups = writerBackups.read();
@@ -68,11 +67,9 @@ public final class BackupExpiration {
             reportSkipped(e);
             throw e;
         }
-        if (!dryRun) {
-            writerBackups.removeUnusedEntries();
-            writerBackups.removeUnusedDeclarations(Set.of());
-        }
-        List<BackupId> deleted = delete(expired(rule, backups), Optional.of(writerBackups), dryRun);
+        writerBackups.removeUnusedEntries();
+        writerBackups.removeUnusedDeclarations(Set.of());
+        List<BackupId> deleted = delete(expired(rule, backups), Optional.of(writerBackups));
         backups.stream()
                 .filter(backup -> !deleted.contains(backup.id()))
                 .forEach(backup -> remaining.add(context.writer(), backup));
@@ -88,14 +85,13 @@ public final class BackupExpiration {
      * Deletes the backups that an operator selects. Their files stay until the next garbage collection. The log of the job tells which stay
      * because they have the last copy of a table or are being restored.
      *
-     * @param dryRun whether to find the backups without deleting them
-     * @return the backups that were deleted, or would be deleted
+     * @return the backups that were deleted
      * @throws RejectedRequestException with {@code UNUSABLE} if a manifest of the writer is unreadable
      * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails
      */
-    public List<BackupId> run(BackupSelection selection, boolean dryRun) throws IOException, RejectedRequestException {
-        WriterBackups writerBackups = new WriterBackups(context, store, selection.writer());
+    public List<BackupId> run(BackupSelection selection) throws IOException, RejectedRequestException {
+        WriterBackups writerBackups = new WriterBackups(context, repository, selection.writer());
         List<WriterBackup> newestFirst;
         try {
             newestFirst = writerBackups.read().stream()
@@ -118,22 +114,19 @@ public final class BackupExpiration {
                 }
             }
         }
-        List<BackupId> deleted =
-                delete(selected, selection.last() ? Optional.empty() : Optional.of(writerBackups), dryRun);
-        if (!dryRun) {
-            removeEntries(selection.writer(), newestFirst, Set.copyOf(deleted));
-            writerBackups.removeUnusedDeclarations(Set.copyOf(deleted));
-        }
+        List<BackupId> deleted = delete(selected, selection.last() ? Optional.empty() : Optional.of(writerBackups));
+        removeEntries(selection.writer(), newestFirst, Set.copyOf(deleted));
+        writerBackups.removeUnusedDeclarations(Set.copyOf(deleted));
         return deleted;
     }
 
     /** Removes deleted backups from the index, which their writer does not do any more. The last one stays, in case the writer returns. */
     private void removeEntries(WriterName writer, List<WriterBackup> newestFirst, Set<BackupId> deleted)
             throws IOException {
-        WriterIndex index = new WriterIndex(store);
+        WriterIndex index = repository.index();
         for (WriterBackup backup : newestFirst.stream().skip(1).toList()) {
             if (deleted.contains(backup.id())) {
-                index.remove(new WriterIndex.Entry(writer.encoded(), backup.sequence(), backup.id()));
+                index.remove(new IndexEntry(writer.encoded(), backup.sequence(), backup.id()));
             }
         }
     }
@@ -145,7 +138,8 @@ public final class BackupExpiration {
             return false;
         }
         return selection.before().isEmpty()
-                || store.modifiedAt(new BackupNames(backup.id()).manifest())
+                || repository
+                        .modifiedAt(new ManifestName(backup.id()))
                         .filter(written -> written.isBefore(selection.before().get()))
                         .isPresent();
     }
@@ -157,7 +151,7 @@ public final class BackupExpiration {
      * @throws IOException if the store fails
      */
     public Optional<String> describe(BackupId id, Optional<RetentionRule> rule) throws IOException {
-        WriterBackups writerBackups = new WriterBackups(context, store, context.writer());
+        WriterBackups writerBackups = new WriterBackups(context, repository, context.writer());
         try {
             return Optional.ofNullable(
                             Retention.decide(rule, writerBackups.read()).get(id))
@@ -169,8 +163,8 @@ public final class BackupExpiration {
 
     private void reportSkipped(Exception reason) {
         control.log("no rule deletes a backup now, since those of writer " + context.writer() + " cannot all be read: "
-                + (reason instanceof StoreException store && store.isRefusal()
-                        ? store.reason()
+                + (reason instanceof StoreException failure && failure.isRefusal()
+                        ? failure.reason()
                         : reason instanceof BadManifestException ? reason.getMessage() : "the store does not answer"));
         LOG.warn("No rule deletes a backup now, since those of writer {} cannot all be read", context.writer(), reason);
     }
@@ -195,8 +189,8 @@ public final class BackupExpiration {
         if (minAge.isEmpty()) {
             return true;
         }
-        Optional<Instant> written = store.modifiedAt(new BackupNames(id).manifest());
-        Optional<Instant> latest = store.modifiedAt(new BackupNames(newest).manifest());
+        Optional<Instant> written = repository.modifiedAt(new ManifestName(id));
+        Optional<Instant> latest = repository.modifiedAt(new ManifestName(newest));
         return written.isPresent()
                 && latest.isPresent()
                 && Duration.between(written.get(), latest.get()).compareTo(minAge.get()) >= 0;
@@ -208,18 +202,17 @@ public final class BackupExpiration {
      * @param backups of the writer, if the last copies of tables must stay
      * @return the deleted backups
      */
-    private List<BackupId> delete(List<BackupId> ids, Optional<WriterBackups> backups, boolean dryRun)
-            throws IOException {
-        BackupDeletion deletion = new BackupDeletion(context, store);
+    private List<BackupId> delete(List<BackupId> ids, Optional<WriterBackups> backups) throws IOException {
+        BackupDeletion deletion = new BackupDeletion(context, repository);
         BiConsumer<BackupId, String> rejected =
                 (id, reason) -> control.log("backup " + id + " was not deleted: " + reason);
         List<BackupId> deleted = new ArrayList<>();
         for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
             control.throwIfStopped();
             List<BackupId> next = ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE));
-            deleted.addAll(dryRun ? deletion.unused(next, rejected) : deletion.begin(next, backups, rejected));
+            deleted.addAll(deletion.begin(next, backups, rejected));
         }
-        if (!dryRun) {
+        if (!repository.isDryRun()) {
             deleted.forEach(id -> control.log("backup " + id + " is not kept any longer"));
         }
         return deleted;

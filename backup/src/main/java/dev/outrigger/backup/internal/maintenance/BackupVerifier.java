@@ -8,12 +8,11 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
-import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -42,14 +41,13 @@ public final class BackupVerifier {
     private final BackupContext context;
     private final JobControl control;
     private final Verification verification;
-    private final VerificationRecords records;
+    private final BackupRepository repository;
 
-    /** @param store at the location of the backups; left open */
-    public BackupVerifier(BackupContext context, ObjectStore store, JobControl control) {
+    public BackupVerifier(BackupContext context, BackupRepository repository, JobControl control) {
         this.context = context;
         this.control = control;
-        this.verification = new Verification(context, store, control);
-        this.records = new VerificationRecords(store);
+        this.verification = new Verification(context, repository, control);
+        this.repository = repository;
     }
 
     /** Reads the manifests of all backups that the job will verify, so that its progress has a total. Without an answer there is none. */
@@ -73,7 +71,7 @@ public final class BackupVerifier {
     public VerifiedBackup verify(BackupId id) throws IOException, RejectedRequestException {
         // To find the earlier results reads the names of a whole directory, which can have thousands of tombstones.
         verification.requireExists(id);
-        List<VerificationName> earlier = records.of(id);
+        List<VerificationName> earlier = repository.verifications().of(id);
         VerificationResult result = verification.run(id);
         if (!result.isFine()) {
             logDamage(result);
@@ -104,7 +102,7 @@ public final class BackupVerifier {
      */
     public Optional<VerificationResult> recordDamage(BackupId id, ObjectName file, String reason) throws IOException {
         try {
-            Optional<Manifest> manifest = verification.backup(id);
+            Optional<Manifest> manifest = repository.manifests().backup(id);
             if (manifest.isEmpty()) {
                 return Optional.empty();
             }
@@ -125,14 +123,18 @@ public final class BackupVerifier {
     public void recordEarlierDamage(VerificationResult result, Instant foundAt) throws IOException {
         Instant second = foundAt.truncatedTo(ChronoUnit.SECONDS);
         try {
-            Optional<String> token = verification.backup(result.id()).map(Manifest::token);
+            Optional<String> token = repository.manifests().backup(result.id()).map(Manifest::token);
             if (token.isPresent()
                     && token.equals(result.token())
-                    && records.of(result.id()).stream()
+                    && repository.verifications().of(result.id()).stream()
                             .allMatch(name -> name.outcome() == Outcome.UNREADABLE
                                     || name.time().isBefore(second))) {
-                records.add(
-                        new VerificationRecord(foundAt, context.nodeId(), result), Outcome.DAMAGED, context.random());
+                repository
+                        .verifications()
+                        .add(
+                                new VerificationRecord(foundAt, context.nodeId(), result),
+                                Outcome.DAMAGED,
+                                context.random());
             }
         } catch (BadManifestException e) {
             // Each node sees for itself that the manifest is corrupt.
@@ -156,14 +158,18 @@ public final class BackupVerifier {
     private boolean store(VerificationResult result, Outcome outcome, List<VerificationName> earlier)
             throws IOException {
         try {
-            records.add(
-                    new VerificationRecord(
-                            context.clock().instant().truncatedTo(ChronoUnit.MILLIS), context.nodeId(), result),
-                    outcome,
-                    context.random());
-            records.remove(earlier.stream()
-                    .filter(name -> isReplaced(name.outcome(), outcome))
-                    .toList());
+            repository
+                    .verifications()
+                    .add(
+                            new VerificationRecord(
+                                    context.clock().instant().truncatedTo(ChronoUnit.MILLIS), context.nodeId(), result),
+                            outcome,
+                            context.random());
+            repository
+                    .records()
+                    .remove(earlier.stream()
+                            .filter(name -> isReplaced(name.outcome(), outcome))
+                            .toList());
             return true;
         } catch (InterruptedIOException e) {
             throw e;

@@ -6,10 +6,10 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
 import dev.outrigger.backup.internal.names.VerificationName;
-import dev.outrigger.backup.internal.names.VerificationName.Outcome;
-import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /**
  * Finds one page of the backups at a location, and all backups of one writer. Reads the names of all objects in one pass, and keeps only what
@@ -35,9 +34,8 @@ final class CatalogScan {
     private static final int BATCH = 100;
     private static final Comparator<Found> ORDER = Comparator.comparing(found -> CatalogPosition.of(found.entry()));
 
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final String location;
-    private final StoredManifests manifests;
     private final CatalogCache cache;
     private final Set<BackupId> own;
     private final Optional<CatalogPosition> after;
@@ -57,16 +55,14 @@ final class CatalogScan {
      * @param limit the largest number of backups on the page
      */
     CatalogScan(
-            ObjectStore store,
-            String location,
-            StoredManifests manifests,
+            BackupRepository repository,
             CatalogCache cache,
             Set<BackupId> own,
             Optional<CatalogPosition> after,
             int limit) {
-        this.store = store;
-        this.location = location;
-        this.manifests = manifests;
+        this.repository = repository;
+        this.location = repository.location().toString();
+
         this.cache = cache;
         this.own = own;
         this.after = after;
@@ -82,16 +78,14 @@ final class CatalogScan {
         private final BackupId id;
         private final List<MarkerName> restores = new ArrayList<>();
         private Optional<StoredObject> manifest = Optional.empty();
-        private Optional<VerificationName> verification = Optional.empty();
-        private Optional<VerificationName> rehearsal = Optional.empty();
+        private final List<VerificationName> results = new ArrayList<>();
 
         private Described(BackupId id) {
             this.id = id;
         }
 
         private Found with(BackupEntry entry) {
-            return new Found(
-                    verification.map(name -> entry.with(name, rehearsal)).orElse(entry), restores);
+            return new Found(entry.with(results), restores);
         }
     }
 
@@ -101,7 +95,7 @@ final class CatalogScan {
      * @throws IOException if the store fails, or no manifest is readable
      */
     void run() throws IOException {
-        store.forEach(this::add);
+        repository.forEach(this::add);
         endBefore("");
         readBatch();
         // A single failure concerns one backup. Otherwise the store has failed.
@@ -130,32 +124,22 @@ final class CatalogScan {
         return truncated;
     }
 
-    private void add(StoredObject object) throws IOException {
-        Optional<BackupId> manifest = BackupNames.idOfManifest(object.name());
-        Optional<VerificationName> verification = VerificationName.of(object.name());
-        Optional<MarkerName> marker =
-                MarkerName.of(object.name()).filter(name -> name.kind() == MarkerName.Kind.RESTORE);
-        Optional<BackupId> id =
-                manifest.or(() -> verification.map(VerificationName::id)).or(() -> marker.map(MarkerName::id));
-        if (id.isEmpty()) {
-            return;
+    private void add(RepositoryFile file, StoredObject object) throws IOException {
+        if (file instanceof ManifestName manifest) {
+            described(manifest.id(), file).manifest = Optional.of(object);
+        } else if (file instanceof VerificationName result) {
+            described(result.id(), file).results.add(result);
+        } else if (file instanceof MarkerName marker && marker.kind() == MarkerName.Kind.RESTORE) {
+            described(marker.id(), file).restores.add(marker);
         }
-        endBefore(object.name().value());
-        if (described.isEmpty() || !described.element().id.equals(id.get())) {
-            described.push(new Described(id.get()));
-        }
-        Described backup = described.element();
-        if (manifest.isPresent()) {
-            backup.manifest = Optional.of(object);
-        }
-        backup.verification = valid(backup.verification, verification);
-        backup.rehearsal =
-                valid(backup.rehearsal, verification.filter(name -> name.outcome() == Outcome.VERIFIED_BY_RESTORE));
-        marker.ifPresent(backup.restores::add);
     }
 
-    private static Optional<VerificationName> valid(Optional<VerificationName> known, Optional<VerificationName> next) {
-        return Stream.concat(known.stream(), next.stream()).max(VerificationName.VALIDITY);
+    private Described described(BackupId id, RepositoryFile next) throws IOException {
+        endBefore(next.file().value());
+        if (described.isEmpty() || !described.element().id.equals(id)) {
+            described.push(new Described(id));
+        }
+        return described.element();
     }
 
     /** Ends the backups of which no further object follows. Those of {@code b1-cluster-x} can be between those of {@code b1}. */
@@ -226,7 +210,7 @@ final class CatalogScan {
             return known;
         }
         try {
-            Optional<Manifest> manifest = manifests.read(id);
+            Optional<Manifest> manifest = repository.manifests().read(id);
             if (manifest.filter(backup -> backup.status().isFinal()).isPresent()) {
                 cache.putTombstone(location, stored);
             }

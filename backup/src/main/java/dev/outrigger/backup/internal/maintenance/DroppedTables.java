@@ -8,11 +8,11 @@ import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.DroppedTableName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
@@ -23,18 +23,16 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.random.RandomGenerator;
 
 /**
  * The tables of a writer that somebody has declared dropped on purpose. Their copies do not have to stay.
  *
- * <p>Each declaration is an object beside the backups, {@code {writer}~dropped~{table}~{random}.json}, and names the backups that had a copy.
+ * <p>Each declaration is a {@linkplain DroppedTableName record} beside the backups, and names the backups that had a copy.
  * So it never applies to a later table of the same name, however long the process that writes it is paused. Used by one thread.
  */
 public final class DroppedTables {
@@ -42,12 +40,12 @@ public final class DroppedTables {
     private static final int MAX_BYTES = 64 * 1024 * 1024;
     private static final int PARALLEL_READS = 4;
 
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final List<Declaration> declarations;
     private final Map<BackupId, Set<TableName>> copies = new HashMap<>();
 
-    private DroppedTables(ObjectStore store, List<Declaration> declarations) {
-        this.store = store;
+    private DroppedTables(BackupRepository repository, List<Declaration> declarations) {
+        this.repository = repository;
         this.declarations = declarations;
         for (Declaration declaration : declarations) {
             for (BackupId backup : declaration.backups()) {
@@ -56,10 +54,10 @@ public final class DroppedTables {
         }
     }
 
-    private record Declaration(ObjectName name, TableName table, List<BackupId> backups) {
+    private record Declaration(DroppedTableName name, TableName table, List<BackupId> backups) {
 
         /** Returns an empty optional if the content is malformed. The copies then stay. */
-        static Optional<Declaration> decode(ObjectName name, byte[] content) {
+        static Optional<Declaration> decode(DroppedTableName name, byte[] content) {
             try {
                 JsonObject json = JsonReader.object(content, MAX_BYTES);
                 List<BackupId> backups = json.optionalStrings("backups").orElse(List.of()).stream()
@@ -73,14 +71,14 @@ public final class DroppedTables {
     }
 
     /** Reads the declarations of a writer. */
-    static DroppedTables read(BackupContext context, ObjectStore store, WriterName writer) throws IOException {
+    static DroppedTables read(BackupContext context, BackupRepository repository, WriterName writer)
+            throws IOException {
         List<Callable<Optional<Declaration>>> work = new ArrayList<>();
-        store.forEach(
-                prefix(writer),
-                object -> work.add(() ->
-                        store.read(object.name(), MAX_BYTES).flatMap(text -> Declaration.decode(object.name(), text))));
+        for (DroppedTableName name : list(repository, writer)) {
+            work.add(() -> repository.records().read(name, MAX_BYTES).flatMap(text -> Declaration.decode(name, text)));
+        }
         return new DroppedTables(
-                store,
+                repository,
                 new ShardThreads("list", Math.min(PARALLEL_READS, context.parallelShards()))
                         .runIo(work).stream().flatMap(Optional::stream).toList());
     }
@@ -94,14 +92,14 @@ public final class DroppedTables {
      * @throws IOException if the store fails
      */
     public static List<BackupId> add(
-            BackupContext context, ObjectStore store, WriterName writer, TableName table, Check check)
+            BackupContext context, BackupRepository repository, WriterName writer, TableName table, Check check)
             throws IOException, RejectedRequestException {
-        WriterBackups backups = new WriterBackups(context, store, writer);
+        WriterBackups backups = new WriterBackups(context, repository, writer);
         boolean isNew;
         try {
             isNew = backups.read().stream().anyMatch(backup -> backup.tables().contains(table));
         } catch (BadManifestException e) {
-            throw new RejectedRequestException(Reason.UNUSABLE, String.valueOf(e.getMessage()));
+            throw RejectedRequestException.unusable(e);
         }
         List<BackupId> copies = backups.copies(table);
         if (copies.isEmpty()) {
@@ -110,12 +108,14 @@ public final class DroppedTables {
         }
         check.run();
         if (isNew) {
-            store.replace(
-                    newName(writer, table, context.random()),
-                    JsonWriter.object(json -> json.field("table", table.value())
-                            .strings(
-                                    "backups",
-                                    copies.stream().map(BackupId::value).toList())));
+            repository
+                    .records()
+                    .write(
+                            DroppedTableName.create(writer, table, context.random()),
+                            JsonWriter.object(json -> json.field("table", table.value())
+                                    .strings(
+                                            "backups",
+                                            copies.stream().map(BackupId::value).toList())));
         }
         return copies;
     }
@@ -125,34 +125,18 @@ public final class DroppedTables {
      *
      * @return false if there was none
      */
-    public static boolean remove(ObjectStore store, WriterName writer, Collection<TableName> tables)
+    public static boolean remove(BackupRepository repository, WriterName writer, Collection<TableName> tables)
             throws IOException {
-        Set<String> prefixes =
-                tables.stream().map(table -> prefix(writer, table)).collect(toSet());
-        List<ObjectName> found = new ArrayList<>();
-        store.forEach(prefix(writer), object -> {
-            String name = object.name().value();
-            if (prefixes.contains(name.substring(0, name.lastIndexOf('~') + 1))) {
-                found.add(object.name());
-            }
-        });
-        for (ObjectName name : found) {
-            store.delete(name);
-        }
+        Set<String> encoded = tables.stream().map(TableName::encoded).collect(toSet());
+        List<DroppedTableName> found = list(repository, writer).stream()
+                .filter(name -> encoded.contains(name.table()))
+                .toList();
+        repository.records().remove(found);
         return !found.isEmpty();
     }
 
-    /** Returns a name that nobody has used. No other file of a backup can have it, since it has {@code ~} before the random digits. */
-    static ObjectName newName(WriterName writer, TableName table, RandomGenerator random) {
-        return new ObjectName(prefix(writer, table) + HexFormat.of().toHexDigits(random.nextLong()) + ".json");
-    }
-
-    private static String prefix(WriterName writer) {
-        return writer.encoded() + "~dropped~";
-    }
-
-    private static String prefix(WriterName writer, TableName table) {
-        return prefix(writer) + table.encoded() + "~";
+    private static List<DroppedTableName> list(BackupRepository repository, WriterName writer) throws IOException {
+        return repository.records().list(DroppedTableName.class, DroppedTableName.prefix(writer));
     }
 
     /** Returns a backup without the copies of dropped tables. */
@@ -165,7 +149,7 @@ public final class DroppedTables {
     void removeUnused(Set<BackupId> existing) throws IOException {
         for (Declaration declaration : declarations) {
             if (Collections.disjoint(existing, declaration.backups())) {
-                store.delete(declaration.name());
+                repository.records().remove(List.of(declaration.name()));
             }
         }
     }

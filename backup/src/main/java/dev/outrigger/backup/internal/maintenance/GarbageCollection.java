@@ -4,21 +4,19 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.names.RepositoryFile.LockName;
+import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
 import dev.outrigger.backup.internal.names.VerificationName;
-import dev.outrigger.backup.internal.repository.BackupCommit;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileOwners;
 import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.StoredLocks;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -31,8 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Removes files from a location that certainly belong to no backup: files of deleted backups, files of dead writers, and unfinished writes.
@@ -52,34 +48,29 @@ public final class GarbageCollection {
     private static final Duration LONG = Duration.ofDays(1);
 
     private final BackupContext context;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final String location;
     private final CatalogCache cache;
     private final Function<String, WriterState> jobs;
     private final JobControl control;
-    private final StoredLocks locks;
     private final BackupTotals totals = new BackupTotals();
 
     /**
-     * @param store at the location; left open
-     * @param location in canonical form
      * @param cache tells which tombstones need not be read again
      * @param jobs tells the state of a job of this node
      */
     public GarbageCollection(
             BackupContext context,
-            ObjectStore store,
-            String location,
+            BackupRepository repository,
             CatalogCache cache,
             Function<String, WriterState> jobs,
             JobControl control) {
         this.context = context;
-        this.store = store;
-        this.location = location;
+        this.repository = repository;
+        this.location = repository.location().toString();
         this.cache = cache;
         this.jobs = jobs;
         this.control = control;
-        this.locks = new StoredLocks(store, context.signer());
     }
 
     /**
@@ -90,7 +81,9 @@ public final class GarbageCollection {
      * @throws IOException if the store fails
      */
     public void requireUnfinished(BackupId id) throws IOException, RejectedRequestException {
-        StoredLock found = locks.readOrMalformed(id)
+        StoredLock found = repository
+                .locks()
+                .readOrMalformed(id)
                 .orElseThrow(() -> new RejectedRequestException(
                         Reason.NOT_FOUND,
                         "backup_id: '" + id.clientId() + "' (expected: one that is unfinished)."
@@ -116,19 +109,16 @@ public final class GarbageCollection {
      * @throws IOException if the store fails; the next collection continues
      */
     public GcResult run(Optional<BackupId> givenUp) throws IOException {
-        return new Run(givenUp, Set.of(), new FileDeletion(store, control, false)).result();
+        return run(givenUp, List.of());
     }
 
     /**
-     * Counts what a collection would remove.
+     * Does the same after a rule has deleted backups.
      *
-     * @param givenUp an unfinished backup that an operator would abort
-     * @param expired backups that a rule would delete before the collection
-     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
-     * @throws IOException if the store fails
+     * @param expired count as deleted: in a dry run their tombstones were not stored
      */
-    public GcResult dryRun(Optional<BackupId> givenUp, Collection<BackupId> expired) throws IOException {
-        return new Run(givenUp, Set.copyOf(expired), new FileDeletion(store, control, true)).result();
+    public GcResult run(Optional<BackupId> givenUp, Collection<BackupId> expired) throws IOException {
+        return new Run(givenUp, Set.copyOf(expired)).result();
     }
 
     /** Returns number and size of the backups that exist, after a collection or a dry run. */
@@ -141,45 +131,37 @@ public final class GarbageCollection {
 
         private final Optional<BackupId> givenUp;
         private final Set<BackupId> expired;
-        private final FileDeletion removal;
-        private final FileOwners owners;
+        private final RemovalReport report = new RemovalReport(repository, control);
+        private final FileOwners owners =
+                new FileOwners(repository, context.newToken().hashCode());
         private final Set<BackupId> locked = new HashSet<>();
-        private final BackupDeletion deletion = new BackupDeletion(context, store);
+        private final BackupDeletion deletion = new BackupDeletion(context, repository);
         private final List<BackupId> withoutFiles = new ArrayList<>();
         private long orphans;
 
-        Run(Optional<BackupId> givenUp, Set<BackupId> expired, FileDeletion removal) {
+        Run(Optional<BackupId> givenUp, Set<BackupId> expired) {
             this.givenUp = givenUp;
             this.expired = expired;
-            this.removal = removal;
-            this.owners =
-                    new FileOwners(store, context.signer(), context.newToken().hashCode());
         }
 
         GcResult result() throws IOException {
-            store.forEach(this::collect);
+            repository.forEach(this::collect);
             finishDeletions();
-            store.forEach(this::removeLeftover);
-            for (ObjectName name : store.unfinished()) {
-                if (owners.isDecided(name)) {
-                    removal.removeUnfinished(name);
-                }
-            }
-            return removal.result(orphans);
+            repository.forEach(this::removeLeftover);
+            report.files().collectUnfinished(owners);
+            return report.result(orphans);
         }
 
         /** Ignores objects that are neither a lock nor a manifest. The name of a lock is less than that of the manifest, so it comes first. */
-        private void collect(StoredObject object) throws IOException {
+        private void collect(RepositoryFile file, StoredObject object) throws IOException {
             control.throwIfStopped();
-            Optional<BackupId> lock = BackupNames.idOfLock(object.name());
-            Optional<BackupId> manifest = BackupNames.idOfManifest(object.name());
-            if (lock.isPresent()) {
-                locked.add(lock.get());
-                collect(lock.get(), locks.readOrMalformed(lock.get()));
-            } else if (manifest.isPresent() && !locked.contains(manifest.get())) {
+            if (file instanceof LockName lock) {
+                locked.add(lock.id());
+                collect(lock.id(), repository.locks().readOrMalformed(lock.id()));
+            } else if (file instanceof ManifestName manifest && !locked.contains(manifest.id())) {
                 if (cache.isTombstone(location, object)) {
-                    owners.add(manifest.get());
-                } else if (collect(manifest.get(), Optional.empty())) {
+                    owners.add(manifest.id());
+                } else if (collect(manifest.id(), Optional.empty())) {
                     cache.putTombstone(location, object);
                 }
             }
@@ -195,12 +177,12 @@ public final class GarbageCollection {
                 }
                 boolean isFinal =
                         decided.filter(found -> found.status().isFinal()).isPresent();
-                if (isFinal && !removal.isDryRun()) {
-                    new BackupCommit(context, id, store).signTombstone(); // It stays for ever.
+                if (isFinal) {
+                    repository.commitOf(id, context).signTombstone(); // It stays for ever.
                 }
                 return isFinal;
             } catch (BadManifestException e) {
-                removal.leftAlone(id, String.valueOf(e.getMessage()));
+                report.leftAlone(id, String.valueOf(e.getMessage()));
                 return false;
             }
         }
@@ -208,14 +190,14 @@ public final class GarbageCollection {
         /** Returns the manifest or tombstone of a backup, which is aborted first if its writer is certainly dead. */
         private Optional<Manifest> decide(BackupId id, Optional<StoredLock> lock)
                 throws IOException, BadManifestException {
-            BackupCommit commit = new BackupCommit(context, id, store);
-            Optional<Manifest> decided = commit.readOrMalformed();
+
+            Optional<Manifest> decided = repository.manifests().readOrMalformed(id);
             if (decided.isPresent() || lock.isEmpty() || !isStale(lock.get())) {
                 return decided;
             }
-            Manifest tombstone = removal.isDryRun() ? commit.tombstone(ManifestStatus.ABORTED) : commit.abort();
+            Manifest tombstone = repository.commitOf(id, context).abort();
             if (tombstone.status() == ManifestStatus.ABORTED) {
-                removal.givenUp(id);
+                report.givenUp(id);
                 owners.addAborted(id);
             }
             return Optional.of(tombstone);
@@ -227,10 +209,11 @@ public final class GarbageCollection {
                 totals.add(decided);
             }
             if (lock.isPresent()) {
-                removeUnused(lock.get(), decided);
+                report.files().collectUnused(lock.get(), decided).forEach(owners::addRemoved);
             }
-            if (expired.contains(decided.id()) || decided.status() == ManifestStatus.DELETING) {
-                deletion.removeFiles(decided, removal);
+            if ((repository.isDryRun() && expired.contains(decided.id()))
+                    || decided.status() == ManifestStatus.DELETING) {
+                report.removeFiles(decided);
                 withoutFiles.add(decided.id());
                 if (withoutFiles.size() == BackupDeletion.MAX_AT_ONCE) {
                     finishDeletions();
@@ -239,20 +222,8 @@ public final class GarbageCollection {
         }
 
         private void finishDeletions() throws IOException {
-            deletion.finish(withoutFiles, removal);
+            deletion.finish(withoutFiles, report);
             withoutFiles.clear();
-        }
-
-        /** Removes the lock, and the files that it names and the manifest does not. */
-        private void removeUnused(StoredLock lock, Manifest decided) throws IOException {
-            Set<ObjectName> used = decided.files().map(BackupFile::name).collect(Collectors.toSet());
-            List<ObjectName> unused =
-                    lock.files().filter(file -> !used.contains(file)).toList();
-            removal.delete(unused.stream());
-            unused.forEach(owners::addRemoved);
-            if (!removal.isDryRun()) {
-                store.delete(lock.stored().name());
-            }
         }
 
         private boolean isStale(StoredLock lock) throws IOException {
@@ -260,7 +231,7 @@ public final class GarbageCollection {
                 return lock.lock().filter(GarbageCollection.this::isWrittenHere).isEmpty();
             }
             if (lock.lock().isEmpty()) {
-                removal.leftAlone(lock.id(), "its lock is unreadable, so an operator must abort it");
+                report.leftAlone(lock.id(), "its lock is unreadable, so an operator must abort it");
                 return false;
             }
             LockRecord owner = lock.lock().get();
@@ -270,7 +241,7 @@ public final class GarbageCollection {
             }
             WriterState writer = jobs.apply(owner.jobId());
             if (writer == WriterState.UNKNOWN) {
-                removal.leftAlone(
+                report.leftAlone(
                         lock.id(),
                         "this node has no job " + owner.jobId() + ": another process with the node id " + owner.nodeId()
                                 + " may be writing it. If not, an operator must abort it");
@@ -281,31 +252,23 @@ public final class GarbageCollection {
         /** Warns of a backup that another node has not continued for a day. It may also write a large table. */
         private void reportIfOld(StoredLock lock, LockRecord owner) throws IOException {
             Instant now = context.clock().instant();
-            Instant written = store.modifiedAt(lock.stored().name()).orElse(now);
+            Instant written = repository.modifiedAt(new LockName(lock.id())).orElse(now);
             if (Duration.between(written, now).compareTo(LONG) > 0) {
                 String reason = "node " + owner.nodeId() + " is writing it, but has finished no table since " + written
                         + ". If that node is gone, send DELETE /backups/"
                         + lock.id().clientId() + "?unfinished=true&location="
                         + location.replace("%", "%25").replace("+", "%2B").replace("&", "%26");
-                removal.leftAlone(lock.id(), reason);
+                report.leftAlone(lock.id(), reason);
                 LOG.warn("Files of backup {} stay: {}", lock.id().clientId(), reason);
             }
         }
 
         /** Removes a file or the result of a verification that a process has written after the backup was deleted or aborted. */
-        private void removeLeftover(StoredObject object) throws IOException {
-            Optional<DataFileName> file = DataFileName.of(object.name());
-            Optional<VerificationName> verification = VerificationName.of(object.name());
-            if (file.isPresent()) {
-                switch (owners.of(object.name(), file.get())) {
-                    case BACKUP -> {}
-                    case NOBODY -> removal.delete(Stream.of(object.name()));
-                    case UNKNOWN -> orphans++;
-                }
-            } else if (!removal.isDryRun()
-                    && verification.isPresent()
-                    && owners.isGone(verification.get().id())) {
-                store.delete(object.name());
+        private void removeLeftover(RepositoryFile file, StoredObject object) throws IOException {
+            if (file instanceof DataFileName data) {
+                orphans += report.files().collectIfOwnerless(data, owners) == FileOwners.Owner.UNKNOWN ? 1 : 0;
+            } else if (file instanceof VerificationName result && owners.isGone(result.id())) {
+                repository.records().remove(List.of(result));
             }
         }
     }

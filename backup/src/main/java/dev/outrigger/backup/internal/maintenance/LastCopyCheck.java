@@ -6,10 +6,8 @@ import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.names.MarkerName;
-import dev.outrigger.backup.internal.repository.BackupCommit;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,15 +25,15 @@ import java.util.Set;
 final class LastCopyCheck {
 
     private final BackupContext context;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final Set<BackupId> deleted;
 
     private final Set<BackupId> known = new HashSet<>();
 
     /** @param deleted the backups that are deleted together */
-    LastCopyCheck(BackupContext context, ObjectStore store, Set<BackupId> deleted) {
+    LastCopyCheck(BackupContext context, BackupRepository repository, Set<BackupId> deleted) {
         this.context = context;
-        this.store = store;
+        this.repository = repository;
         this.deleted = new HashSet<>(deleted);
     }
 
@@ -47,14 +45,15 @@ final class LastCopyCheck {
      */
     void require(BackupId id) throws IOException, RejectedRequestException {
         try {
-            Optional<Manifest> manifest = new BackupCommit(context, id, store)
-                    .readOrMalformed()
+            Optional<Manifest> manifest = repository
+                    .manifests()
+                    .readOrMalformed(id)
                     .filter(found -> found.status().isBackup());
             if (manifest.isPresent()) {
                 List<WriterBackup> backups = manifest.get().origin().isPresent()
                         ? new WriterBackups(
                                         context,
-                                        store,
+                                        repository,
                                         manifest.get().origin().get().writer())
                                 .read()
                         : List.of();
@@ -113,27 +112,13 @@ final class LastCopyCheck {
     /** Tells whether a backup exists, and nobody deletes it. */
     private boolean stays(BackupId id) throws IOException {
         // A deletion removes its marker after it has replaced the manifest, so the order matters.
-        if (isBeingDeleted(id)) {
-            return false;
-        }
-        try {
-            return new BackupCommit(context, id, store)
-                    .readOrMalformed()
-                    .filter(manifest -> manifest.status().isBackup())
-                    .isPresent();
-        } catch (BadManifestException e) {
-            return false;
-        }
+        return !isBeingDeleted(id) && repository.manifests().state(id) == StoredManifests.State.EXISTS;
     }
 
     /** Looks at the names once for each backup: who begins to delete it later sees the markers of these deletions. */
     private boolean isBeingDeleted(BackupId id) throws IOException {
-        if (!deleted.contains(id) && known.add(id)) {
-            store.forEach(
-                    BackupNames.recordPrefix(id),
-                    object -> MarkerName.of(object.name())
-                            .filter(name -> name.id().equals(id) && name.kind() == MarkerName.Kind.DELETION)
-                            .ifPresent(name -> deleted.add(id)));
+        if (!deleted.contains(id) && known.add(id) && repository.markers().hasDeletion(id)) {
+            deleted.add(id);
         }
         return deleted.contains(id);
     }

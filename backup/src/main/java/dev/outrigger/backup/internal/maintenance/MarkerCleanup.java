@@ -3,15 +3,11 @@ package dev.outrigger.backup.internal.maintenance;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.names.MarkerName.Kind;
-import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -35,23 +30,22 @@ public final class MarkerCleanup {
     private static final Duration LONG = Duration.ofDays(1);
 
     private final BackupContext context;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final Predicate<BackupMarker> hasEnded;
     private final JobControl control;
     private final BackupMarkers markers;
     private final List<BackupMarker> restores = new ArrayList<>();
 
     /**
-     * @param store at the location; left open
      * @param hasEnded tells whether a restore has certainly ended
      */
     public MarkerCleanup(
-            BackupContext context, ObjectStore store, Predicate<BackupMarker> hasEnded, JobControl control) {
+            BackupContext context, BackupRepository repository, Predicate<BackupMarker> hasEnded, JobControl control) {
         this.context = context;
-        this.store = store;
+        this.repository = repository;
         this.hasEnded = hasEnded;
         this.control = control;
-        this.markers = new BackupMarkers(store);
+        this.markers = repository.markers();
     }
 
     /**
@@ -63,9 +57,11 @@ public final class MarkerCleanup {
      */
     public Duration run() throws IOException {
         Map<BackupId, Set<MarkerName>> found = new TreeMap<>();
-        store.forEach(object -> MarkerName.of(object.name())
-                .ifPresent(name -> found.computeIfAbsent(name.id(), any -> new LinkedHashSet<>())
-                        .add(name)));
+        repository.forEach((file, object) -> {
+            if (file instanceof MarkerName name) {
+                found.computeIfAbsent(name.id(), any -> new LinkedHashSet<>()).add(name);
+            }
+        });
         for (Map.Entry<BackupId, Set<MarkerName>> backup : found.entrySet()) {
             control.throwIfStopped();
             collect(backup.getKey(), backup.getValue());
@@ -81,17 +77,10 @@ public final class MarkerCleanup {
     }
 
     private void collect(BackupId id, Set<MarkerName> names) throws IOException {
-        BackupCommit commit = new BackupCommit(context, id, store);
-        Optional<ManifestStatus> status;
-        try {
-            status = commit.readOrMalformed().map(Manifest::status);
-        } catch (BadManifestException e) {
-            status = Optional.of(ManifestStatus.COMPLETED);
-        }
-        if (status.filter(ManifestStatus::isBackup).isPresent()) {
-            collectUsed(id, names);
-        } else if (!status.equals(Optional.of(ManifestStatus.DELETING))) {
-            markers.removeAll(id); // A restore that begins now finds no backup.
+        switch (repository.manifests().state(id)) {
+            case EXISTS, UNREADABLE -> collectUsed(id, names);
+            case ABSENT, GONE -> markers.removeAll(id); // A restore that begins now finds no backup.
+            case DELETING -> {}
         }
     }
 
@@ -102,7 +91,7 @@ public final class MarkerCleanup {
                 case RESTORE -> {}
                 case DELETION -> {
                     if (markers.isDecided(name)) {
-                        new BackupDeletion(context, store).complete(id);
+                        new BackupDeletion(context, repository).complete(id);
                         control.log("backup " + id + " is deleted, as was decided before a process ended");
                     }
                 }
@@ -129,7 +118,7 @@ public final class MarkerCleanup {
         Instant now = context.clock().instant();
         Duration longest = Duration.ZERO;
         for (BackupMarker restore : restores) {
-            Instant begun = store.modifiedAt(restore.name().file()).orElse(now);
+            Instant begun = repository.modifiedAt(restore.name()).orElse(now);
             Duration age = Duration.between(begun, now);
             if (age.compareTo(LONG) > 0) {
                 LOG.warn(

@@ -6,9 +6,9 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
 import dev.outrigger.backup.internal.names.VerificationName;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -28,7 +28,7 @@ public final class Scrub {
     /** After this many failures in a row, the store counts as failed. */
     private static final int MAX_CONSECUTIVE_FAILURES = 3;
 
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final Consumer<VerifiedBackup> listener;
     private final JobControl control;
     private final BackupVerifier verifier;
@@ -38,14 +38,14 @@ public final class Scrub {
     private int consecutiveFailures;
 
     /**
-     * @param store at the location; left open
      * @param listener called after each backup, also if the scrub fails later
      */
-    public Scrub(BackupContext context, ObjectStore store, Consumer<VerifiedBackup> listener, JobControl control) {
-        this.store = store;
+    public Scrub(
+            BackupContext context, BackupRepository repository, Consumer<VerifiedBackup> listener, JobControl control) {
+        this.repository = repository;
         this.listener = listener;
         this.control = control;
-        this.verifier = new BackupVerifier(context, store, control);
+        this.verifier = new BackupVerifier(context, repository, control);
     }
 
     /**
@@ -58,10 +58,12 @@ public final class Scrub {
     public ScrubResult run() throws IOException {
         List<BackupId> ids = new ArrayList<>();
         Map<BackupId, Instant> verifiedAt = new HashMap<>();
-        store.forEach(object -> {
-            BackupNames.idOfManifest(object.name()).ifPresent(ids::add);
-            VerificationName.of(object.name())
-                    .ifPresent(name -> verifiedAt.merge(name.id(), name.time(), BinaryOperator.maxBy(naturalOrder())));
+        repository.forEach((file, object) -> {
+            if (file instanceof ManifestName manifest) {
+                ids.add(manifest.id());
+            } else if (file instanceof VerificationName name) {
+                verifiedAt.merge(name.id(), name.time(), BinaryOperator.maxBy(naturalOrder()));
+            }
         });
         ids.sort(Comparator.comparing(id -> verifiedAt.getOrDefault(id, Instant.MIN)));
         verifier.announceTotal(ids);

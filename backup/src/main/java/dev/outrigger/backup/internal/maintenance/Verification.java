@@ -12,13 +12,13 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -36,18 +36,17 @@ import java.util.concurrent.Callable;
 public final class Verification {
 
     private final BackupContext context;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final JobControl control;
     private final StoredManifests manifests;
     private final ShardDownload download;
 
-    /** @param store at the location of the backup; left open */
-    public Verification(BackupContext context, ObjectStore store, JobControl control) {
+    public Verification(BackupContext context, BackupRepository repository, JobControl control) {
         this.context = context;
-        this.store = store;
+        this.repository = repository;
         this.control = control;
-        this.manifests = new StoredManifests(store, context.signer());
-        this.download = new ShardDownload(store, context.throttle(), control);
+        this.manifests = repository.manifests();
+        this.download = new ShardDownload(repository, context.throttle(), control);
     }
 
     /**
@@ -59,9 +58,9 @@ public final class Verification {
      */
     public VerificationResult run(BackupId id) throws IOException, RejectedRequestException {
         try {
-            Manifest manifest = backup(id).orElseThrow(() -> RejectedRequestException.noBackup(id));
+            Manifest manifest = manifests.backup(id).orElseThrow(() -> RejectedRequestException.noBackup(id));
             List<DamagedFile> damaged = verify(manifest);
-            if (!damaged.isEmpty() && !backup(id).equals(Optional.of(manifest))) {
+            if (!damaged.isEmpty() && !manifests.backup(id).equals(Optional.of(manifest))) {
                 throw RejectedRequestException.noBackup(
                         id); // The backup was deleted meanwhile, so missing files are no damage.
             }
@@ -79,7 +78,7 @@ public final class Verification {
         for (BackupId id : ids) {
             control.throwIfStopped();
             try {
-                Optional<Manifest> manifest = backup(id);
+                Optional<Manifest> manifest = manifests.backup(id);
                 bytes += manifest.map(Manifest::rawBytes).orElse(0L);
                 shards += manifest.map(Manifest::shardCount).orElse(0);
             } catch (BadManifestException e) {
@@ -96,17 +95,12 @@ public final class Verification {
     /** Throws if a backup does not exist. An unreadable manifest counts as one. */
     void requireExists(BackupId id) throws IOException, RejectedRequestException {
         try {
-            if (backup(id).isEmpty()) {
+            if (manifests.backup(id).isEmpty()) {
                 throw RejectedRequestException.noBackup(id);
             }
         } catch (BadManifestException e) {
             // The verification reports it.
         }
-    }
-
-    /** Returns the manifest of a backup, if it exists. */
-    Optional<Manifest> backup(BackupId id) throws IOException, BadManifestException {
-        return manifests.read(id).filter(manifest -> manifest.status().isBackup());
     }
 
     private List<DamagedFile> verify(Manifest manifest) throws IOException {
@@ -150,7 +144,7 @@ public final class Verification {
     }
 
     private Optional<DamagedFile> checkSize(BackupFile file) throws IOException {
-        Optional<StoredObject> found = store.stat(file.name());
+        Optional<StoredObject> found = repository.stat(file.name());
         if (found.isEmpty()) {
             return Optional.of(DamagedFile.missing(file.name()));
         }
@@ -164,6 +158,6 @@ public final class Verification {
 
     /** Returns a file that is missing or corrupt. */
     DamagedFile damagedFile(ObjectName file, String reason) throws IOException {
-        return store.stat(file).isEmpty() ? DamagedFile.missing(file) : DamagedFile.corrupt(file, reason);
+        return repository.stat(file).isEmpty() ? DamagedFile.missing(file) : DamagedFile.corrupt(file, reason);
     }
 }

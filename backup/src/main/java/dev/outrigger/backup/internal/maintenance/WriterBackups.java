@@ -6,15 +6,15 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +33,7 @@ final class WriterBackups {
     private static final int PARALLEL_READS = 4;
 
     private final BackupContext context;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final WriterName writer;
     private final WriterIndex index;
     private final StoredManifests manifests;
@@ -43,19 +43,19 @@ final class WriterBackups {
     /** One instance of each name: a thousand backups of a thousand tables would need a million. */
     private final Map<TableName, TableName> tableNames = new ConcurrentHashMap<>();
 
-    private final List<WriterIndex.Entry> unused = new ArrayList<>();
+    private final List<IndexEntry> unused = new ArrayList<>();
     private Optional<DroppedTables> dropped = Optional.empty();
 
     /** The results of verifications when the backups were read. */
     private Map<BackupId, List<VerificationName>> results = Map.of();
 
-    WriterBackups(BackupContext context, ObjectStore store, WriterName writer) {
+    WriterBackups(BackupContext context, BackupRepository repository, WriterName writer) {
         this.context = context;
-        this.store = store;
+        this.repository = repository;
         this.writer = writer;
-        this.index = new WriterIndex(store);
-        this.manifests = new StoredManifests(store, context.signer());
-        this.verifications = new VerificationRecords(store);
+        this.index = repository.index();
+        this.manifests = repository.manifests();
+        this.verifications = repository.verifications();
     }
 
     /**
@@ -67,13 +67,13 @@ final class WriterBackups {
      */
     List<WriterBackup> read() throws IOException, BadManifestException {
         // Before the index, which then has every backup that a declaration names, while it exists.
-        DroppedTables droppedTables = DroppedTables.read(context, store, writer);
+        DroppedTables droppedTables = DroppedTables.read(context, repository, writer);
         dropped = Optional.of(droppedTables);
-        List<WriterIndex.Entry> entries = index.entries(writer);
-        results = verifications.of(entries.stream().map(WriterIndex.Entry::id).collect(Collectors.toSet()));
+        List<IndexEntry> entries = index.entries(writer);
+        results = verifications.of(entries.stream().map(IndexEntry::id).collect(Collectors.toSet()));
         List<BadManifestException> malformed = Collections.synchronizedList(new ArrayList<>());
         List<Callable<Optional<WriterBackup>>> work = new ArrayList<>();
-        for (WriterIndex.Entry entry : entries) {
+        for (IndexEntry entry : entries) {
             work.add(() -> {
                 try {
                     return backup(entry);
@@ -89,7 +89,7 @@ final class WriterBackups {
             throw malformed.get(0);
         }
         for (int i = 0; i < found.size(); i++) {
-            WriterIndex.Entry entry = entries.get(i);
+            IndexEntry entry = entries.get(i);
             found.get(i).ifPresentOrElse(backups::add, () -> unused.add(entry));
         }
         if (!entries.isEmpty()) {
@@ -115,7 +115,7 @@ final class WriterBackups {
 
     /** Returns the newest backup that is not known to be damaged. Reads no other manifest than is necessary. */
     Optional<BackupId> newestGood() throws IOException {
-        List<WriterIndex.Entry> entries = index.entries(writer);
+        List<IndexEntry> entries = index.entries(writer);
         for (int i = entries.size() - 1; i >= 0; i--) {
             BackupId id = entries.get(i).id();
             try {
@@ -139,7 +139,7 @@ final class WriterBackups {
     }
 
     /** Returns the manifest of the backup for which an entry was written, if the backup exists. */
-    private Optional<Manifest> manifest(WriterIndex.Entry entry) throws IOException, BadManifestException {
+    private Optional<Manifest> manifest(IndexEntry entry) throws IOException, BadManifestException {
         try {
             return manifests
                     .readOrMalformed(entry.id())
@@ -153,7 +153,7 @@ final class WriterBackups {
     }
 
     /** Returns the backup for which an entry was written, if it exists. */
-    private Optional<WriterBackup> backup(WriterIndex.Entry entry) throws IOException, BadManifestException {
+    private Optional<WriterBackup> backup(IndexEntry entry) throws IOException, BadManifestException {
         Optional<Manifest> found = manifest(entry);
         if (found.isEmpty()) {
             return Optional.empty();
@@ -186,7 +186,7 @@ final class WriterBackups {
 
     /** Removes the index entries of backups that did not exist when they were read, unless they are being written. */
     void removeUnusedEntries() throws IOException {
-        for (WriterIndex.Entry entry : unused) {
+        for (IndexEntry entry : unused) {
             if (!isWritten(entry.id())) {
                 index.remove(entry);
             }
@@ -196,16 +196,6 @@ final class WriterBackups {
     /** Tells whether a backup is being written, or was committed since it was read. */
     private boolean isWritten(BackupId id) throws IOException {
         // A writer removes its lock after the commit, so the order matters.
-        if (store.stat(new BackupNames(id).lock()).isPresent()) {
-            return true;
-        }
-        try {
-            return manifests
-                    .readOrMalformed(id)
-                    .filter(manifest -> manifest.status().isBackup())
-                    .isPresent();
-        } catch (BadManifestException e) {
-            return true;
-        }
+        return repository.locks().isLocked(id) || manifests.state(id).mayExist();
     }
 }

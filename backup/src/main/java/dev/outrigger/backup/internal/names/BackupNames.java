@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /**
  * The names of a backup's files.
  *
- * <p>Ids and table names may contain dashes, so only the names of manifests and locks are parsed, for the id, and those of {@linkplain
- * VerificationName verification results}. To find the files of a backup, read its manifest or its lock.
+ * <p>Ids and table names may contain dashes, so the name of a {@linkplain DataFileName data file} does not tell its backup. To
+ * find the files of a backup, read its manifest or its lock.
  *
  * @param id of the backup
  * @param suffix of the names of data files; empty, or random if the names without it may have been used: {@code ~k3x9q1}
@@ -71,6 +71,11 @@ public record BackupNames(BackupId id, String suffix) {
     /** Returns how the names of all markers and verification results of a backup begin. Those of other backups may do so, too. */
     public static String recordPrefix(BackupId id) {
         return id + "-cluster-";
+    }
+
+    /** Returns how the names begin of the backups that use the id of a client again. */
+    public static String laterUsesPrefix(BackupId id) {
+        return id.clientId() + "~";
     }
 
     /** Returns the name of a table's metadata. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param stem table and backup id, separated by a dash
  */
-public record DataFileName(String stem) {
+public record DataFileName(ObjectName file, String stem) implements RepositoryFile {
 
     private static final Pattern ARCHIVE = Pattern.compile("shard-[0-9]+-(.+?)" + BackupNames.SUFFIX + "\\.tar\\.zst");
     private static final Pattern METADATA = Pattern.compile("(.+?)" + BackupNames.SUFFIX + "-metadata\\.json");
@@ -23,14 +23,14 @@ public record DataFileName(String stem) {
         String text = name.value();
         if (text.endsWith(".tar.zst")) {
             Matcher archive = ARCHIVE.matcher(text);
-            return archive.matches() ? Optional.of(new DataFileName(archive.group(1))) : Optional.empty();
+            return archive.matches() ? Optional.of(new DataFileName(name, archive.group(1))) : Optional.empty();
         }
         if (!text.endsWith("-metadata.json")) {
             return Optional.empty();
         }
         Matcher metadata = METADATA.matcher(text);
         return metadata.matches() && BackupNames.idOfManifest(name).isEmpty()
-                ? Optional.of(new DataFileName(metadata.group(1)))
+                ? Optional.of(new DataFileName(name, metadata.group(1)))
                 : Optional.empty();
     }
 
@@ -38,11 +38,7 @@ public record DataFileName(String stem) {
     public List<BackupId> possibleIds() {
         List<BackupId> ids = new ArrayList<>();
         for (int dash = stem.indexOf('-', 1); dash >= 0; dash = stem.indexOf('-', dash + 1)) {
-            try {
-                ids.add(new BackupId(stem.substring(dash + 1)));
-            } catch (IllegalArgumentException e) {
-                // No id begins here.
-            }
+            BackupNames.parseId(stem.substring(dash + 1)).ifPresent(ids::add);
         }
         return ids;
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.names;
 
 import dev.outrigger.backup.internal.manifest.BackupMarker;
+import dev.outrigger.backup.internal.names.RepositoryFile.BackupRecordName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * @param kind of the marker
  * @param key the id of the restore, or random digits that identify the deletion
  */
-public record MarkerName(BackupId id, Kind kind, String key) {
+public record MarkerName(BackupId id, Kind kind, String key) implements BackupRecordName {
 
     private static final Pattern PATTERN = Pattern.compile("(.+)-cluster-("
             + Stream.of(Kind.values()).map(kind -> kind.label).collect(Collectors.joining("|"))
@@ -60,7 +61,7 @@ public record MarkerName(BackupId id, Kind kind, String key) {
         return new MarkerName(id, Kind.DECISION, key);
     }
 
-    /** Returns the name of the file. */
+    @Override
     public ObjectName file() {
         return new ObjectName(id + "-cluster-" + kind.label + "-" + key + ".json");
     }

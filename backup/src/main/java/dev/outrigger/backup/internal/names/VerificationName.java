@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.names;
 
+import dev.outrigger.backup.internal.names.RepositoryFile.BackupRecordName;
 import dev.outrigger.backup.store.ObjectName;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * @param time when the verification ended, in whole seconds
  * @param random 16 hexadecimal digits
  */
-public record VerificationName(BackupId id, Outcome outcome, Instant time, String random) {
+public record VerificationName(BackupId id, Outcome outcome, Instant time, String random) implements BackupRecordName {
 
     /** Of several results of the same backup, the greatest one is valid: any damage, or else the last verification. */
     public static final Comparator<VerificationName> VALIDITY = Comparator.comparing(
@@ -89,7 +90,7 @@ public record VerificationName(BackupId id, Outcome outcome, Instant time, Strin
         }
     }
 
-    /** Returns the name of the file. */
+    @Override
     public ObjectName file() {
         return new ObjectName(id + "-cluster-" + outcome.label() + "-" + TIME.format(time) + "-" + random + ".json");
     }

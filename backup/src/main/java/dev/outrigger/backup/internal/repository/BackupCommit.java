@@ -33,29 +33,14 @@ public final class BackupCommit {
     private final BackupId id;
     private final ObjectStore store;
     private final ManifestCodec codec;
-    private final StoredManifests manifests;
+    private final ManifestSigner signer;
 
-    /** @param store at the location of the backup; left open */
-    public BackupCommit(BackupContext context, BackupId id, ObjectStore store) {
+    BackupCommit(BackupContext context, BackupId id, ObjectStore store, ManifestSigner signer) {
         this.context = context;
         this.id = id;
         this.store = store;
-        this.codec = context.signer().codec();
-        this.manifests = new StoredManifests(store, context.signer());
-    }
-
-    /**
-     * Reads the manifest or tombstone that has the name.
-     *
-     * @throws BadManifestException if the document is malformed, or its signature is wrong
-     */
-    public Optional<Manifest> read() throws IOException, BadManifestException {
-        return manifests.read(id);
-    }
-
-    /** Does the same as {@link StoredManifests#readOrMalformed}. */
-    public Optional<Manifest> readOrMalformed() throws IOException, BadManifestException {
-        return manifests.readOrMalformed(id);
+        this.signer = signer;
+        this.codec = signer.codec();
     }
 
     /**
@@ -79,7 +64,7 @@ public final class BackupCommit {
             store.putIfAbsent(new BackupNames(id).manifest(), codec.encode(manifest));
             return manifest;
         } catch (IOException e) {
-            Optional<Manifest> found = read();
+            Optional<Manifest> found = new StoredManifests(store, signer).read(id);
             if (found.isEmpty()) {
                 throw e;
             }
@@ -123,7 +108,7 @@ public final class BackupCommit {
 
     /** Signs a tombstone that is only accepted as long as this host accepts unsigned manifests. */
     public void signTombstone() throws IOException {
-        Optional<ManifestSigner> later = context.signer().rejectingUnsigned();
+        Optional<ManifestSigner> later = signer.rejectingUnsigned();
         if (later.isPresent()) {
             try {
                 new StoredManifests(store, later.get()).read(id);

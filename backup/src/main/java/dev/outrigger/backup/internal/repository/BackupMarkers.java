@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.names.MarkerName.Kind;
 import dev.outrigger.backup.store.ObjectStore;
@@ -27,13 +26,12 @@ import java.util.stream.Collectors;
  * </pre>
  *
  * <p>Time does not matter: a deletion that is paused anywhere for an hour finds the decision of a restore, and one that died hinders nobody.
- * Safe for use by many threads, if its store is.
+ * Safe for use by many threads.
  */
 public final class BackupMarkers {
 
     private final ObjectStore store;
 
-    /** @param store at the location; left open */
     public BackupMarkers(ObjectStore store) {
         this.store = store;
     }
@@ -160,6 +158,11 @@ public final class BackupMarkers {
                 && store.stat(deletion.file()).isPresent();
     }
 
+    /** Tells whether somebody wants to delete a backup. */
+    public boolean hasDeletion(BackupId id) throws IOException {
+        return !list(id, Kind.DELETION).isEmpty();
+    }
+
     private static RejectedRequestException conflict(BackupId id, String state, BackupMarker user, String expected) {
         return new RejectedRequestException(
                 Reason.CONFLICT,
@@ -199,24 +202,16 @@ public final class BackupMarkers {
     }
 
     private List<MarkerName> list(Set<BackupId> ids) throws IOException {
-        List<MarkerName> found = new ArrayList<>();
-        store.forEach(
-                ids.stream().map(BackupNames::recordPrefix).toList(),
-                object -> MarkerName.of(object.name())
-                        .filter(name -> ids.contains(name.id()))
-                        .ifPresent(found::add));
-        return found;
+        return new Records(store).list(MarkerName.class, ids);
     }
 
     /** Removes a marker, if it exists. */
     public void remove(MarkerName name) throws IOException {
-        store.delete(name.file());
+        new Records(store).remove(List.of(name));
     }
 
     /** Removes all markers of a backup that does not exist any more. */
     public void removeAll(BackupId id) throws IOException {
-        for (MarkerName name : list(Set.of(id))) {
-            remove(name);
-        }
+        new Records(store).remove(list(Set.of(id)));
     }
 }

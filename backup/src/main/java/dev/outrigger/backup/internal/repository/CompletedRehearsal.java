@@ -1,9 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RehearsalName;
 import dev.outrigger.backup.internal.names.WriterName;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
@@ -15,7 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The last successful rehearsal of a restore from a writer's backups. Stored beside them as {@code {writer}~proven.json}, so that it is known
+ * The last successful rehearsal of a restore from a writer's backups. Stored beside them , so that it is known
  * after a restart and on all members of a cluster, even if the backup was deleted since.
  *
  * @param backup that was restored
@@ -27,23 +26,21 @@ public record CompletedRehearsal(BackupId backup, Instant provenAt, Duration dur
 
     private static final int MAX_BYTES = 64 * 1024;
 
-    private static ObjectName name(WriterName writer) {
-        return new ObjectName(writer.encoded() + "~proven.json");
-    }
-
     /** Stores this rehearsal as the last one of a writer. */
-    public void write(ObjectStore store, WriterName writer) throws IOException {
-        store.replace(
-                name(writer),
-                JsonWriter.object(json -> json.field("backup_id", backup.value())
-                        .field("proven_at", provenAt)
-                        .field("duration_millis", duration.toMillis())
-                        .field("data_timestamp", dataTime)));
+    public void write(BackupRepository repository, WriterName writer) throws IOException {
+        repository
+                .records()
+                .write(
+                        new RehearsalName(writer),
+                        JsonWriter.object(json -> json.field("backup_id", backup.value())
+                                .field("proven_at", provenAt)
+                                .field("duration_millis", duration.toMillis())
+                                .field("data_timestamp", dataTime)));
     }
 
     /** Reads the last rehearsal of a writer; empty if there is none, or it is malformed. */
-    public static Optional<CompletedRehearsal> read(ObjectStore store, WriterName writer) throws IOException {
-        return store.read(name(writer), MAX_BYTES).flatMap(CompletedRehearsal::decode);
+    public static Optional<CompletedRehearsal> read(BackupRepository repository, WriterName writer) throws IOException {
+        return repository.records().read(new RehearsalName(writer), MAX_BYTES).flatMap(CompletedRehearsal::decode);
     }
 
     private static Optional<CompletedRehearsal> decode(byte[] document) {

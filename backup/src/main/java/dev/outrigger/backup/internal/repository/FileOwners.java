@@ -3,13 +3,12 @@ package dev.outrigger.backup.internal.repository;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +25,7 @@ public final class FileOwners {
 
     private static final int MAX_STATES = 10_000;
 
-    private final ObjectStore store;
+    private final StoredLocks locks;
     private final StoredManifests manifests;
     private final ApproximateSet ids;
     private final ApproximateSet backups;
@@ -58,9 +57,9 @@ public final class FileOwners {
     }
 
     /** @param seed decides which files are looked at if there are more than fit into memory */
-    public FileOwners(ObjectStore store, ManifestSigner signer, long seed) {
-        this.store = store;
-        this.manifests = new StoredManifests(store, signer);
+    public FileOwners(BackupRepository repository, long seed) {
+        this.locks = repository.locks();
+        this.manifests = repository.manifests();
         this.ids = new ApproximateSet(seed);
         this.backups = new ApproximateSet(seed);
         this.files = new ApproximateSet(seed);
@@ -92,7 +91,7 @@ public final class FileOwners {
     }
 
     /** Tells who may need an archive or the metadata of a table. */
-    public Owner of(ObjectName name, DataFileName file) throws IOException {
+    Owner of(ObjectName name, DataFileName file) throws IOException {
         if (files.mayContain(name.value())) {
             return Owner.BACKUP;
         }
@@ -116,11 +115,11 @@ public final class FileOwners {
     }
 
     /** Returns whether every backup at this location that can have begun to write an object is decided, and there is one. */
-    public boolean isDecided(ObjectName name) throws IOException {
+    boolean isDecided(ObjectName name) throws IOException {
         List<BackupId> writers = BackupNames.idOfManifest(name)
                 .or(() -> BackupNames.idOfLock(name))
                 .or(() -> MarkerName.of(name).map(MarkerName::id))
-                .or(() -> WriterIndex.Entry.parse(name).map(WriterIndex.Entry::id))
+                .or(() -> IndexEntry.parse(name).map(IndexEntry::id))
                 .map(List::of)
                 .orElseGet(() ->
                         DataFileName.of(name).map(DataFileName::possibleIds).orElse(List.of()));
@@ -153,7 +152,7 @@ public final class FileOwners {
     /** Adds the files of the backup, if it is decided. */
     private State look(BackupId id) throws IOException {
         // A writer removes its lock after the commit, so the order matters.
-        boolean isLocked = store.stat(new BackupNames(id).lock()).isPresent();
+        boolean isLocked = locks.isLocked(id);
         try {
             Optional<Manifest> decided = manifests.readOrMalformed(id);
             decided.ifPresent(this::add);

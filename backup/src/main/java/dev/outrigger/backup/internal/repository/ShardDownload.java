@@ -11,7 +11,6 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -23,13 +22,12 @@ import java.io.InputStream;
  */
 public final class ShardDownload {
 
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final TransferControl transferControl;
     private final JobControl control;
 
-    /** Creates a download from a store. */
-    public ShardDownload(ObjectStore store, Throttle throttle, JobControl control) {
-        this.store = store;
+    public ShardDownload(BackupRepository repository, Throttle throttle, JobControl control) {
+        this.repository = repository;
         this.control = control;
         this.transferControl = new TransferControl(throttle, control::transferred, control::throwIfStopped);
     }
@@ -48,8 +46,9 @@ public final class ShardDownload {
         ArchiveSummary expected = new ArchiveSummary(
                 shard.file().bytes(), shard.file().sha256().hex(), shard.rawBytes(), shard.entries());
         ObjectName name = shard.file().name();
-        try (InputStream in =
-                store.read(name).orElseThrow(() -> new BadManifestException("file: " + name + " is missing"))) {
+        try (InputStream in = repository
+                .read(shard.file())
+                .orElseThrow(() -> new BadManifestException("file: " + name + " is missing"))) {
             ArchiveHeader header = ShardArchiveReader.read(in, expected, destination, transferControl);
             if (header.shard().id() != shard.id() || !header.table().equals(table)) {
                 throw new BadManifestException("file: " + name + " holds another shard");

@@ -6,21 +6,46 @@ import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads the locks at one location. Safe for use by many threads, if its store is. */
+/** The locks at one location. {@link FileRemoval} removes them. Safe for use by many threads. */
 public final class StoredLocks {
 
     private final ObjectStore store;
     private final LockCodec codec;
 
-    public StoredLocks(ObjectStore store, ManifestSigner signer) {
+    StoredLocks(ObjectStore store, ManifestSigner signer) {
         this.store = store;
         this.codec = new LockCodec(signer);
+    }
+
+    /** Writes a lock. Returns false if the backup has one. */
+    public boolean create(BackupId id, LockRecord lock) throws IOException {
+        try {
+            store.putIfAbsent(new BackupNames(id).lock(), codec.encode(lock));
+            return true;
+        } catch (ObjectExistsException e) {
+            return false;
+        }
+    }
+
+    /** Replaces the lock of its writer. */
+    public void replace(BackupId id, LockRecord lock) throws IOException {
+        store.replace(new BackupNames(id).lock(), codec.encode(lock));
+    }
+
+    public boolean isLocked(BackupId id) throws IOException {
+        return store.stat(new BackupNames(id).lock()).isPresent();
+    }
+
+    /** Returns the lock of a backup if the writer with a token holds it. */
+    public Optional<LockRecord> heldBy(BackupId id, String token) throws IOException {
+        return read(id).flatMap(StoredLock::lock).filter(lock -> lock.token().equals(token));
     }
 
     /** Reads the lock of a backup. A lock that exists also counts as malformed if the store refuses to return it. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -15,13 +16,14 @@ import dev.outrigger.backup.internal.names.DataFileName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the manifests at one location, and the metadata of their tables. Safe for use by many threads, if its store is. */
+/** The manifests at one location, and the metadata of their tables. Safe for use by many threads. */
 public final class StoredManifests {
 
     private final ObjectStore store;
@@ -31,6 +33,24 @@ public final class StoredManifests {
     public StoredManifests(ObjectStore store, ManifestSigner signer) {
         this.store = store;
         this.codec = signer.codec();
+    }
+
+    /** What has the name of a backup's manifest. */
+    public enum State {
+        /** Nothing: the backup was never decided. */
+        ABSENT,
+        /** The manifest of a backup. */
+        EXISTS,
+        /** A document that this node cannot read. It may be that of a backup. */
+        UNREADABLE,
+        /** The tombstone of a backup whose files are being removed. */
+        DELETING,
+        /** A tombstone of which no file is left. */
+        GONE;
+
+        public boolean mayExist() {
+            return this == EXISTS || this == UNREADABLE;
+        }
     }
 
     /**
@@ -60,6 +80,44 @@ public final class StoredManifests {
         }
     }
 
+    /** Tells what {@link #readOrMalformed} finds. */
+    public State state(BackupId id) throws IOException {
+        try {
+            return readOrMalformed(id)
+                    .map(manifest -> switch (manifest.status()) {
+                        case COMPLETED, PARTIAL -> State.EXISTS;
+                        case DELETING -> State.DELETING;
+                        case DELETED, ABORTED -> State.GONE;
+                    })
+                    .orElse(State.ABSENT);
+        } catch (BadManifestException e) {
+            return State.UNREADABLE;
+        }
+    }
+
+    /** Returns the manifest of a backup; empty if there is none, or a tombstone. */
+    public Optional<Manifest> backup(BackupId id) throws IOException, BadManifestException {
+        return read(id).filter(manifest -> manifest.status().isBackup());
+    }
+
+    /**
+     * Returns the manifest of a backup that a request needs.
+     *
+     * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, {@code UNUSABLE} if its manifest is corrupt
+     */
+    public Manifest requireBackup(BackupId id) throws IOException, RejectedRequestException {
+        try {
+            return backup(id).orElseThrow(() -> RejectedRequestException.noBackup(id));
+        } catch (BadManifestException e) {
+            throw RejectedRequestException.unusable(e);
+        }
+    }
+
+    /** Does the same for an id as the client knows it. */
+    public Manifest requireLatest(BackupId clientId) throws IOException, RejectedRequestException {
+        return requireBackup(latest(clientId));
+    }
+
     /**
      * Returns whether a file can belong to another backup that exists, is being written, or was deleted or aborted: {@code shard-0-a-b-c.tar.zst}
      * of backup {@code c} to {@code b-c}.
@@ -81,7 +139,7 @@ public final class StoredManifests {
     public BackupId latest(BackupId clientId) throws IOException {
         List<Integer> uses = new ArrayList<>(List.of(1));
         store.forEach(
-                clientId.withUse(1) + "~",
+                BackupNames.laterUsesPrefix(clientId),
                 object -> BackupNames.idOfManifest(object.name())
                         .or(() -> BackupNames.idOfLock(object.name()))
                         .ifPresent(id -> uses.add(id.use())));
@@ -111,5 +169,10 @@ public final class StoredManifests {
             throw new BadManifestException("table " + table.name() + ": metadata and manifest differ in their shards");
         }
         return metadata;
+    }
+
+    /** Writes the metadata of a table under a name that is free. */
+    public StoredObject writeMetadata(ObjectName name, byte[] document) throws IOException {
+        return store.putIfAbsent(name, document);
     }
 }

@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.TableName;
@@ -12,7 +11,6 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,17 +19,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * The results of verifications at one location. They are stored beside the backups, so that every node knows which backups are damaged.
  *
- * <p>A backup is damaged while at least one result says so. Safe for use by many threads, if its store is.
+ * <p>A backup is damaged while at least one result says so. Safe for use by many threads.
  */
 public final class VerificationRecords {
 
     private final ObjectStore store;
 
-    /** @param store at the location; left open */
     public VerificationRecords(ObjectStore store) {
         this.store = store;
     }
@@ -43,14 +41,8 @@ public final class VerificationRecords {
 
     /** Returns the names of all results of some backups. */
     public Map<BackupId, List<VerificationName>> of(Set<BackupId> ids) throws IOException {
-        Map<BackupId, List<VerificationName>> found = new HashMap<>();
-        store.forEach(
-                ids.stream().map(BackupNames::recordPrefix).toList(),
-                object -> VerificationName.of(object.name())
-                        .filter(name -> ids.contains(name.id()))
-                        .ifPresent(name -> found.computeIfAbsent(name.id(), any -> new ArrayList<>())
-                                .add(name)));
-        return found;
+        return new Records(store)
+                .list(VerificationName.class, ids).stream().collect(Collectors.groupingBy(VerificationName::id));
     }
 
     /** Returns the valid result of a backup; empty if it was never verified. */
@@ -114,12 +106,5 @@ public final class VerificationRecords {
     public void add(VerificationRecord record, Outcome outcome, RandomGenerator random) throws IOException {
         VerificationName name = VerificationName.create(record.result().id(), outcome, record.verifiedAt(), random);
         store.replace(name.file(), record.encode());
-    }
-
-    /** Removes results, if they exist. */
-    public void remove(Collection<VerificationName> names) throws IOException {
-        for (VerificationName name : names) {
-            store.delete(name.file());
-        }
     }
 }

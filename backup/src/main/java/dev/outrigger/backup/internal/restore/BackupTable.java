@@ -3,11 +3,5 @@ package dev.outrigger.backup.internal.restore;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 
-/**
- * A table in a backup.
- *
- * @param location of the backup, in canonical form
- * @param backup that has the table
- * @param name of the table in the backup
- */
-public record BackupTable(String location, BackupId backup, TableName name) {}
+/** A table in a backup, by its name there. */
+public record BackupTable(BackupId backup, TableName name) {}

@@ -11,13 +11,12 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
-import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
@@ -49,16 +48,17 @@ public final class MemberRestore {
     private final RestoreContext context;
     private final NodeAddress self;
     private final RestorePlans plans;
-    private final BackupStores stores;
+    private final BackupRepository.Opener repositories;
 
     /** The metadata of staged tables, so that they can be put in place even if the backup location is unavailable then. */
     private final Map<Staging, TableMetadata> metadataCache = new ConcurrentHashMap<>();
 
-    public MemberRestore(RestoreContext context, NodeAddress self, RestorePlans plans, BackupStores stores) {
+    public MemberRestore(
+            RestoreContext context, NodeAddress self, RestorePlans plans, BackupRepository.Opener repositories) {
         this.context = context;
         this.self = self;
         this.plans = plans;
-        this.stores = stores;
+        this.repositories = repositories;
     }
 
     /** A step for a table that is not live. */
@@ -108,9 +108,9 @@ public final class MemberRestore {
     private void stage(RestorePlan plan, PlannedTable table, Set<Integer> local, JobControl control) throws Exception {
         Staging key = new Staging(plan.restore(), table.target());
         requireNoExistingTable(plan, table);
-        try (ObjectStore store = stores.open(plan.location())) {
-            ManifestTable source = source(plan, table, store);
-            TableMetadata metadata = new StoredManifests(store, context.signer()).metadata(source);
+        try (BackupRepository repository = repositories.open(plan.location())) {
+            ManifestTable source = source(plan, table, repository);
+            TableMetadata metadata = repository.manifests().metadata(source);
             List<ManifestShard> missing = missing(plan, table, local, source);
             if (!removeLostShards(plan, table, missing)) {
                 return;
@@ -123,7 +123,7 @@ public final class MemberRestore {
                     now -> plans.update(
                             key.restore(), current -> current.with(key.table(), next -> next.withStaged(self, now))));
             try {
-                fetch(plan, table, missing, source, store, control, recorder);
+                fetch(plan, table, missing, source, repository, control, recorder);
             } catch (StoreException | JobStoppedException e) {
                 recorder.recordAll();
                 throw e;
@@ -139,8 +139,8 @@ public final class MemberRestore {
     void addShards(RestorePlan plan, PlannedTable table) throws IOException {
         recordCommitted(plan, table); // Then the backup is not needed any more.
         runOrFail(new Staging(plan.restore(), table.target()), () -> {
-            try (ObjectStore store = stores.open(plan.location())) {
-                ManifestTable source = source(plan, table, store);
+            try (BackupRepository repository = repositories.open(plan.location())) {
+                ManifestTable source = source(plan, table, repository);
                 plans.update(
                         plan.restore(), current -> current.with(table.target(), next -> next.withShardsOf(source)));
             }
@@ -175,11 +175,11 @@ public final class MemberRestore {
         }
     }
 
-    private ManifestTable source(RestorePlan plan, PlannedTable table, ObjectStore store)
+    private ManifestTable source(RestorePlan plan, PlannedTable table, BackupRepository repository)
             throws IOException, BadManifestException {
-        return new StoredManifests(store, context.signer())
-                .read(plan.backup())
-                .filter(found -> found.status().isBackup())
+        return repository
+                .manifests()
+                .backup(plan.backup())
                 .filter(found -> found.token().equals(plan.token()))
                 .flatMap(found -> found.table(table.source()))
                 .orElseThrow(() -> new BadManifestException("the backup is not there any more"));
@@ -205,7 +205,7 @@ public final class MemberRestore {
             PlannedTable table,
             List<ManifestShard> missing,
             ManifestTable source,
-            ObjectStore store,
+            BackupRepository repository,
             JobControl control,
             TableRestore.ShardListener listener)
             throws Exception {
@@ -216,8 +216,7 @@ public final class MemberRestore {
             staging.clear(missing); // What an interrupted attempt has left needs space too.
             requireSpace(missing);
         }
-        staging.fetch(
-                store, control, new BackupTable(plan.location(), plan.backup(), source.name()), missing, listener);
+        staging.fetch(repository, control, new BackupTable(plan.backup(), source.name()), missing, listener);
     }
 
     private void requireSpace(List<ManifestShard> missing) throws IOException, RejectedRequestException {
@@ -350,17 +349,17 @@ public final class MemberRestore {
         if (metadata.isPresent()) {
             return metadata.get();
         }
-        try (ObjectStore store = stores.open(plan.location())) {
-            return new StoredManifests(store, context.signer()).metadata(source(plan, table, store));
+        try (BackupRepository repository = repositories.open(plan.location())) {
+            return repository.manifests().metadata(source(plan, table, repository));
         }
     }
 
     /** Downloads the shards that the host has lost since the last process staged them. */
     private void fetchLostShards(RestorePlan plan, PlannedTable table, JobControl control) throws Exception {
-        try (ObjectStore store = stores.open(plan.location())) {
-            ManifestTable source = source(plan, table, store);
+        try (BackupRepository repository = repositories.open(plan.location())) {
+            ManifestTable source = source(plan, table, repository);
             Set<Integer> local = table.progress(self).staged();
-            fetch(plan, table, missing(plan, table, local, source), source, store, control, shard -> {});
+            fetch(plan, table, missing(plan, table, local, source), source, repository, control, shard -> {});
         }
     }
 

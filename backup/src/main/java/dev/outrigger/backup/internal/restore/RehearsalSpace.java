@@ -7,11 +7,10 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.RestorePlanner.LocalShards;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ public final class RehearsalSpace {
      * @throws RejectedRequestException with {@code NO_SPACE} if the rehearsal would certainly fail
      * @throws Exception if the store or the host fails
      */
-    public void require(Manifest backup, ObjectStore store) throws Exception {
+    public void require(Manifest backup, BackupRepository repository) throws Exception {
         Optional<ManifestTable> largest =
                 backup.tables().stream().max(Comparator.comparingLong(ManifestTable::rawBytes));
         if (largest.isEmpty() || context.priority().isRehearsing()) {
@@ -53,7 +52,7 @@ public final class RehearsalSpace {
                 shards.add(shard);
             }
         }
-        if (!shards.isEmpty() && hasFingerprints(largest.get(), store)) {
+        if (!shards.isEmpty() && hasFingerprints(largest.get(), repository)) {
             RestoreId id = new RestoreId(UUID.randomUUID().toString());
             try {
                 require(context, id, table, shards);
@@ -64,11 +63,10 @@ public final class RehearsalSpace {
     }
 
     /** Tells whether the host certainly opens the table. Otherwise it may have the backup read, which needs no space. */
-    private boolean hasFingerprints(ManifestTable table, ObjectStore store) throws IOException {
+    private boolean hasFingerprints(ManifestTable table, BackupRepository repository) throws IOException {
         try {
-            return new StoredManifests(store, context.signer())
-                    .metadata(table).shards().stream()
-                            .anyMatch(shard -> shard.fingerprint().isPresent());
+            return repository.manifests().metadata(table).shards().stream()
+                    .anyMatch(shard -> shard.fingerprint().isPresent());
         } catch (BadManifestException e) {
             return false; // The rehearsal finds and records the damage.
         }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.restore;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
@@ -33,11 +34,11 @@ public final class RestoreJob {
     private final RestoreId restore;
 
     /** Creates a job for a restore whose plan is stored. */
-    public RestoreJob(RestoreContext context, RestoreId restore, BackupStores stores) {
+    public RestoreJob(RestoreContext context, RestoreId restore, BackupRepository.Opener repositories) {
         this.context = context;
         this.restore = restore;
         this.plans = new RestorePlans(context.plans());
-        this.member = new MemberRestore(context, RestorePlan.SINGLE_NODE, plans, stores);
+        this.member = new MemberRestore(context, RestorePlan.SINGLE_NODE, plans, repositories);
     }
 
     private RestorePlan plan() throws IOException {

@@ -10,12 +10,9 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
-import dev.outrigger.backup.internal.repository.ObjectLookup;
-import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,23 +27,19 @@ import java.util.stream.Collectors;
 public final class RestorePlanner {
 
     private final RestoreContext context;
-    private final ObjectStore store;
-    private final StoredManifests manifests;
+    private final BackupRepository repository;
 
     private final LocalShards localShards;
     private final TableLayout layout;
 
     /**
      * Creates a planner for a member of a cluster.
-     *
-     * @param store at the location of the backup
      */
-    public RestorePlanner(RestoreContext context, ObjectStore store, LocalShards local) {
+    public RestorePlanner(RestoreContext context, BackupRepository repository, LocalShards local) {
         this.context = context;
-        this.store = store;
+        this.repository = repository;
         this.localShards = local;
         this.layout = TableLayout.of(context.target());
-        this.manifests = new StoredManifests(store, context.signer());
     }
 
     /** Tells which shards are stored on this node. */
@@ -88,7 +81,7 @@ public final class RestorePlanner {
         return new RestorePlan(
                 id,
                 manifest.id(),
-                request.location(),
+                request.location().toString(),
                 manifest.token(),
                 request.mode() == RestoreMode.OVERWRITE,
                 RestorePlan.SINGLE_NODE,
@@ -124,20 +117,9 @@ public final class RestorePlanner {
     }
 
     private Manifest manifest(RestoreRequest request) throws IOException, RejectedRequestException {
-        try {
-            Manifest manifest = manifests
-                    .read(request.backup())
-                    .filter(found -> found.status().isBackup())
-                    .orElseThrow(() -> RejectedRequestException.noBackup(request.backup()));
-            if (!manifest.product().name().equals(context.product())) {
-                throw new RejectedRequestException(
-                        Reason.UNUSABLE,
-                        "product: '" + manifest.product().name() + "' (expected: '" + context.product() + "')");
-            }
-            return manifest;
-        } catch (BadManifestException e) {
-            throw new RejectedRequestException(Reason.UNUSABLE, String.valueOf(e.getMessage()));
-        }
+        Manifest manifest = repository.manifests().requireBackup(request.backup());
+        RejectedRequestException.requireProduct(manifest, context.product());
+        return manifest;
     }
 
     private static List<ManifestTable> requested(RestoreRequest request, Manifest manifest)
@@ -177,7 +159,7 @@ public final class RestorePlanner {
     private List<PlannedTable> targets(RestoreRequest request, List<ManifestTable> sources) throws Exception {
         Set<TableName> busy = tablesBeingRestored();
         Set<TableName> taken = new HashSet<>();
-        Optional<TableName> withBackup = layout.tableAround(Location.parse(request.location()));
+        Optional<TableName> withBackup = layout.tableAround(request.location());
         List<PlannedTable> tables = new ArrayList<>();
         for (ManifestTable source : sources) {
             TableName target = request.renamed().getOrDefault(source.name(), source.name());
@@ -247,7 +229,7 @@ public final class RestorePlanner {
             throws IOException, RejectedRequestException {
         List<BackupFile> files = table.files().toList();
         List<Optional<StoredObject>> stored =
-                ObjectLookup.stat(store, files.stream().map(BackupFile::name).toList(), context.parallelShards());
+                repository.stat(files.stream().map(BackupFile::name).toList(), context.parallelShards());
         for (int i = 0; i < files.size(); i++) {
             BackupFile file = files.get(i);
             Optional<StoredObject> found = stored.get(i);
@@ -267,7 +249,7 @@ public final class RestorePlanner {
     private void requireMetadata(RestoreRequest request, ManifestTable table)
             throws IOException, RejectedRequestException {
         try {
-            manifests.metadata(table);
+            repository.manifests().metadata(table);
         } catch (BadManifestException e) {
             throw damaged(request, table.metadata().orElseThrow(), String.valueOf(e.getMessage()));
         }

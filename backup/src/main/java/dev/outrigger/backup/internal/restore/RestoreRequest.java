@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.restore;
 
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
 import java.util.List;
 import java.util.Map;
 
@@ -9,13 +10,17 @@ import java.util.Map;
  * A request for a restore.
  *
  * @param backup to restore from
- * @param location of the backup, in canonical form
+ * @param location of the backup
  * @param tables by their names in the backup, in the requested order; empty for all tables
  * @param mode what to do if a table exists already
  * @param renamed the new names of tables, by their names in the backup
  */
 public record RestoreRequest(
-        BackupId backup, String location, List<TableName> tables, RestoreMode mode, Map<TableName, TableName> renamed) {
+        BackupId backup,
+        Location location,
+        List<TableName> tables,
+        RestoreMode mode,
+        Map<TableName, TableName> renamed) {
 
     /** Returns a copy with another id of the backup. */
     public RestoreRequest withBackup(BackupId other) {

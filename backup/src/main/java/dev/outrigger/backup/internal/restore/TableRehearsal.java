@@ -12,12 +12,11 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
-import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -39,19 +38,18 @@ public final class TableRehearsal {
     private final RestoreContext context;
     private final RestoreId id;
     private final BackupTable source;
-    private final ObjectStore store;
+    private final BackupRepository repository;
     private final JobControl control;
 
     /**
      * @param id names the staging directories; nobody else uses it
-     * @param store at the location of the backup; left open
      */
     public TableRehearsal(
-            RestoreContext context, RestoreId id, BackupTable source, ObjectStore store, JobControl control) {
+            RestoreContext context, RestoreId id, BackupTable source, BackupRepository repository, JobControl control) {
         this.context = context.forRehearsal();
         this.id = id;
         this.source = source;
-        this.store = store;
+        this.repository = repository;
         this.control = control;
     }
 
@@ -85,14 +83,14 @@ public final class TableRehearsal {
 
     private boolean rehearse(ManifestTable table, List<ManifestShard> shards) throws Exception {
         context.priority().throwIfRestoring();
-        TableMetadata metadata = new StoredManifests(store, context.signer()).metadata(table);
+        TableMetadata metadata = repository.manifests().metadata(table);
         Set<Integer> ids = shards.stream().map(ManifestShard::id).collect(Collectors.toSet());
         List<ShardDescription> descriptions = metadata.shards().stream()
                 .filter(shard -> ids.contains(shard.id()))
                 .toList();
         RehearsalSpace.require(context, id, table.name(), shards);
         TableRestore staging = new TableRestore(context, id, table.name());
-        staging.fetch(store, control, source, shards, shard -> {});
+        staging.fetch(repository, control, source, shards, shard -> {});
         control.throwIfStopped();
         Optional<Map<Integer, String>> found = context.target()
                 .rehearse(

@@ -7,12 +7,13 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable.StagedShard;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,20 +66,20 @@ public final class TableRestore {
      * @throws Exception as {@link ShardDownload#fetch} does, or if the host has no staging directory
      */
     public void fetch(
-            ObjectStore store,
+            BackupRepository repository,
             JobControl control,
             BackupTable source,
             List<ManifestShard> shards,
             ShardListener listener)
             throws Exception {
         control.remaining(shards.stream().mapToLong(ManifestShard::rawBytes).sum(), shards.size());
-        ShardDownload download = new ShardDownload(store, context.throttle(), control);
+        ShardDownload download = new ShardDownload(repository, context.throttle(), control);
         List<Callable<Boolean>> work = new ArrayList<>();
         for (ManifestShard shard : shards) {
             work.add(() -> {
                 clear(List.of(shard));
                 try {
-                    fetch(download, source, shard, stagingDirectory(shard.id()));
+                    fetch(download, repository.location(), source, shard, stagingDirectory(shard.id()));
                 } catch (Exception e) {
                     clear(shard, e);
                     throw e;
@@ -96,13 +97,13 @@ public final class TableRestore {
         return readers > 1 && shards > MANY_FOR_EACH * readers ? readers + 1 : readers;
     }
 
-    private void fetch(ShardDownload download, BackupTable source, ManifestShard shard, Path directory)
+    private void fetch(
+            ShardDownload download, Location location, BackupTable source, ManifestShard shard, Path directory)
             throws IOException, InterruptedException, BadManifestException {
         try {
             download.fetch(source.name(), shard, ArchiveDestination.directory(directory));
         } catch (BadManifestException | CorruptArchiveException e) {
-            context.damageListener()
-                    .damaged(source.location(), source.backup(), shard.file(), String.valueOf(e.getMessage()));
+            context.damageListener().damaged(location, source.backup(), shard.file(), String.valueOf(e.getMessage()));
             String file = e instanceof CorruptArchiveException ? shard.file().name() + ": " : "";
             throw new CorruptArchiveException("the backup is damaged, so use another one: " + file + e.getMessage(), e);
         }

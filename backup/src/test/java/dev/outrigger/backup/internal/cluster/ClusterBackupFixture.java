@@ -1,11 +1,13 @@
 package dev.outrigger.backup.internal.cluster;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.archive.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.create.BackupAttempt;
@@ -79,7 +81,6 @@ final class ClusterBackupFixture {
                 "boot",
                 new Product("kv-node", "1.2.3"),
                 source,
-                ManifestSigner.NONE,
                 Throttle.NONE,
                 parallelShards,
                 Compression.DEFAULT,
@@ -95,7 +96,12 @@ final class ClusterBackupFixture {
 
     static BackupRequest request() {
         return new BackupRequest(
-                ID, "memory", List.of(), "token-of-b1", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
+                ID,
+                TestRepository.MEMORY,
+                List.of(),
+                "token-of-b1",
+                Instant.parse("2026-11-01T02:03:04.567Z"),
+                Optional.empty());
     }
 
     /** Starts the first member as the coordinator, in a process of its own. */
@@ -127,7 +133,7 @@ final class ClusterBackupFixture {
                 context(N1, new Source(N1, leaders), parallelShards),
                 Optional.of(ClusterTableBackup.writer(members)),
                 request(),
-                store,
+                repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
                 control);

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.cluster;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.FaultInjector;
@@ -9,7 +10,7 @@ import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.DryRun;
 import dev.outrigger.backup.internal.restore.RestoreFixture;
 import dev.outrigger.backup.internal.restore.RestoreMode;
@@ -21,7 +22,6 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.cluster.NodeAddress;
 import java.io.IOException;
 import java.net.URI;
@@ -146,12 +146,12 @@ final class ClusterRestoreFixture {
         }
 
         private RestoreContext context(MemoryPlanStore context) {
-            return RestoreFixture.context(tables, context, ManifestSigner.NONE, 1);
+            return RestoreFixture.context(tables, context, 1);
         }
 
         void submit(RestoreMode mode) throws Exception {
             RestoreContext site = context(plans);
-            RestorePlan plan = new RestorePlanner(site, sharedStore, (table, shard) -> true)
+            RestorePlan plan = new RestorePlanner(site, repository(sharedStore), (table, shard) -> true)
                     .plan(RESTORE, RestoreFixture.request(mode), DryRun.METADATA);
             new ClusterPlanner(site, this).publish(plan, () -> "job");
             followsRestore = true;
@@ -243,7 +243,7 @@ final class ClusterRestoreFixture {
         }
 
         @Override
-        public ObjectStore open(String location) throws IOException, RejectedRequestException {
+        public BackupRepository open(String location) throws IOException, RejectedRequestException {
             MemoryStore store = sharedStore.newClient();
             store.setHook(new MemoryStore.Hook() {
                 @Override
@@ -259,7 +259,7 @@ final class ClusterRestoreFixture {
                     faults.after(operation, name);
                 }
             });
-            return store;
+            return repository(store);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.cluster;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static dev.outrigger.backup.internal.cluster.ClusterRestoreFixture.N1;
 import static dev.outrigger.backup.internal.cluster.ClusterRestoreFixture.N2;
 import static dev.outrigger.backup.internal.cluster.ClusterRestoreFixture.N3;
@@ -281,8 +282,8 @@ class ClusterRestoreTest {
         });
         n3.reconcile();
         assertThat(n3.missingTables.get(RESTORE)).containsExactlyInAnyOrder(ORDERS, USERS);
-        RestoreContext context = RestoreFixture.context(n2.tables, fixture.plans, ManifestSigner.NONE, 1);
-        RestorePlan later = new RestorePlanner(context, sharedStore, (table, shard) -> true)
+        RestoreContext context = RestoreFixture.context(n2.tables, fixture.plans, 1);
+        RestorePlan later = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
                 .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
         assertThatThrownBy(() -> new ClusterPlanner(context, n2).publish(later, () -> "job"))
                 .as("n3 would replace its data by that of the first restore")
@@ -356,8 +357,8 @@ class ClusterRestoreTest {
             }
         });
         ClusterRestoreFixture.Member n1 = fixture.members.get(N1);
-        RestoreContext context = RestoreFixture.context(n1.tables, slow, ManifestSigner.NONE, 1);
-        RestorePlan plan = new RestorePlanner(context, sharedStore, (table, shard) -> true)
+        RestoreContext context = RestoreFixture.context(n1.tables, slow, 1);
+        RestorePlan plan = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
                 .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
         assertThatThrownBy(() -> new ClusterPlanner(context, n1).publish(plan, () -> "job"))
                 .isInstanceOf(RejectedRequestException.class)
@@ -371,9 +372,8 @@ class ClusterRestoreTest {
     @Test
     void aDraftIsNotRunAndIsRemovedWithItsCoordinator() throws Exception {
         ClusterRestoreFixture fixture = newFixture();
-        RestoreContext context =
-                RestoreFixture.context(fixture.members.get(N3).tables, fixture.plans, ManifestSigner.NONE, 1);
-        RestorePlan plan = new RestorePlanner(context, sharedStore, (table, shard) -> true)
+        RestoreContext context = RestoreFixture.context(fixture.members.get(N3).tables, fixture.plans, 1);
+        RestorePlan plan = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
                 .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
         new RestorePlans(fixture.plans).create(plan.draftedBy(N3));
         fixture.members.get(N3).kill();

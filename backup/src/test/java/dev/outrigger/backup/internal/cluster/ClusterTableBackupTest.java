@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.cluster;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static dev.outrigger.backup.internal.cluster.ClusterBackupFixture.LOWER;
 import static dev.outrigger.backup.internal.cluster.ClusterBackupFixture.N1;
 import static dev.outrigger.backup.internal.cluster.ClusterBackupFixture.N2;
@@ -10,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.StepListener;
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupConflictException;
@@ -294,7 +296,7 @@ class ClusterTableBackupTest {
         ShardBackupRequest forged = new ShardBackupRequest(
                 "o1",
                 request.id(),
-                request.location(),
+                request.location().toString(),
                 "another-token",
                 "run",
                 request.requestedAt(),
@@ -303,7 +305,11 @@ class ClusterTableBackupTest {
                 "",
                 false);
         AssignedShardBackup backup = new AssignedShardBackup(
-                fixture.context(N1), forged, fixture.sharedStore, fixture.control, ReusableShards.of(List.of()));
+                fixture.context(N1),
+                forged,
+                repository(fixture.sharedStore),
+                fixture.control,
+                ReusableShards.of(List.of()));
         assertThatThrownBy(backup::run)
                 .isInstanceOf(BackupConflictException.class)
                 .hasMessageContaining("expected: one that is being written");
@@ -315,7 +321,7 @@ class ClusterTableBackupTest {
         ClusterBackupFixture fixture = new ClusterBackupFixture();
         BackupRequest some = new BackupRequest(
                 ClusterBackupFixture.request().id(),
-                "memory",
+                TestRepository.MEMORY,
                 List.of(new TableName("no-such"), LOWER),
                 "token-of-b1",
                 ClusterBackupFixture.request().requestedAt(),
@@ -324,7 +330,7 @@ class ClusterTableBackupTest {
                 fixture.context(N1),
                 Optional.of(ClusterTableBackup.writer(fixture.members)),
                 some,
-                fixture.sharedStore,
+                repository(fixture.sharedStore),
                 new StoreCapabilities(true, true),
                 "job-1",
                 fixture.control);

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.cluster;
 
+import static dev.outrigger.backup.TestRepository.repository;
+
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StepListener;
@@ -178,7 +180,7 @@ final class FakeMemberClient implements MemberClient {
         store.setHook(injector);
         try {
             AssignedShardBackup backup = new AssignedShardBackup(
-                    fixture.context(job.member), job.request, store, new RecordingControl(), earlier(job));
+                    fixture.context(job.member), job.request, repository(store), new RecordingControl(), earlier(job));
             try {
                 job.progress = new Done(backup.run());
             } finally {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.cluster;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static dev.outrigger.backup.internal.cluster.ClusterBackupFixture.LOWER;
 import static dev.outrigger.backup.internal.cluster.ClusterBackupFixture.N2;
 import static dev.outrigger.backup.internal.cluster.ClusterBackupFixture.N3;
@@ -77,7 +78,7 @@ class SleepingMemberTest {
                             new AssignedShardBackup(
                                             fixture.staleContext(N2),
                                             request,
-                                            store,
+                                            repository(store),
                                             new RecordingControl(),
                                             ReusableShards.of(List.of()))
                                     .run();

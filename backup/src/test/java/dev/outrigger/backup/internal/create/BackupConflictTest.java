@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
@@ -43,7 +45,8 @@ class BackupConflictTest {
     }
 
     private BackupRequest otherRequest() {
-        return new BackupRequest(new BackupId("b1"), "memory", List.of(), "another", Instant.EPOCH, Optional.empty());
+        return new BackupRequest(
+                new BackupId("b1"), TestRepository.MEMORY, List.of(), "another", Instant.EPOCH, Optional.empty());
     }
 
     private BackupAttempt other(FaultInjector injector) {
@@ -136,7 +139,7 @@ class BackupConflictTest {
                     BackupFixture.context(fixture.tables, 1, "boot-1"),
                     Optional.empty(),
                     fixture.request(),
-                    store,
+                    repository(store),
                     new StoreCapabilities(true, true),
                     "job-1",
                     new RecordingControl());
@@ -199,7 +202,7 @@ class BackupConflictTest {
                 BackupFixture.context(fixture.tables, 1, "boot-1"),
                 Optional.empty(),
                 fixture.request(),
-                store,
+                repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
                 new RecordingControl());
@@ -292,7 +295,7 @@ class BackupConflictTest {
                 BackupFixture.context(bench.tables, 1, "boot-2"),
                 Optional.empty(),
                 bench.request(table),
-                store,
+                repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
                 new RecordingControl());

@@ -1,16 +1,17 @@
 package dev.outrigger.backup.internal.create;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.StoredBackup;
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.archive.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -68,7 +69,12 @@ final class BackupFixture {
     BackupRequest request(String... wanted) {
         List<TableName> names = Stream.of(wanted).map(TableName::new).toList();
         return new BackupRequest(
-                id, "memory", names, "token-of-" + id, Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
+                id,
+                TestRepository.MEMORY,
+                names,
+                "token-of-" + id,
+                Instant.parse("2026-11-01T02:03:04.567Z"),
+                Optional.empty());
     }
 
     static BackupContext context(BackupSource source, int parallelShards, String boot) {
@@ -78,7 +84,6 @@ final class BackupFixture {
                 boot,
                 new Product("kv-node", "1.2.3"),
                 source,
-                ManifestSigner.NONE,
                 Throttle.NONE,
                 parallelShards,
                 Compression.DEFAULT,
@@ -99,7 +104,7 @@ final class BackupFixture {
                 context(tables, 1, "boot-" + ++boots),
                 Optional.empty(),
                 order,
-                store,
+                repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
                 control);

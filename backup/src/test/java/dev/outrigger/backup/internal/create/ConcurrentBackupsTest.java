@@ -1,9 +1,11 @@
 package dev.outrigger.backup.internal.create;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
@@ -62,8 +64,14 @@ class ConcurrentBackupsTest {
         return new BackupAttempt(
                 BackupFixture.context(nodes.get(node), 1, "boot-" + node),
                 Optional.empty(),
-                new BackupRequest(new BackupId(id), "here", names, "token-" + node, Instant.EPOCH, Optional.empty()),
-                store,
+                new BackupRequest(
+                        new BackupId(id),
+                        TestRepository.MEMORY,
+                        names,
+                        "token-" + node,
+                        Instant.EPOCH,
+                        Optional.empty()),
+                repository(store),
                 new StoreCapabilities(true, true),
                 "job-" + node,
                 new RecordingControl());
@@ -198,7 +206,7 @@ class ConcurrentBackupsTest {
                             BackupFixture.context(nodes.get(0), 2, "boot"),
                             Optional.empty(),
                             new BackupFixture(directory.resolve("fixture-" + written)).request("t"),
-                            store,
+                            repository(store),
                             new StoreCapabilities(true, true),
                             "job",
                             new RecordingControl())

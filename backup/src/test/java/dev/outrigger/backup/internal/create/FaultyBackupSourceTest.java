@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -118,7 +119,7 @@ class FaultyBackupSourceTest {
                         BackupFixture.context(source, parallelShards, "boot-1"),
                         Optional.empty(),
                         fixture.request(),
-                        fixture.sharedStore.newClient(),
+                        repository(fixture.sharedStore.newClient()),
                         new StoreCapabilities(true, true),
                         "job-1",
                         new RecordingControl())

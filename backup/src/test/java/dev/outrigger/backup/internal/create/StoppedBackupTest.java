@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,7 +47,7 @@ class StoppedBackupTest {
                 BackupFixture.context(fixture.tables, parallelShards, "boot-1"),
                 Optional.empty(),
                 fixture.request(),
-                store,
+                repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
                 control);

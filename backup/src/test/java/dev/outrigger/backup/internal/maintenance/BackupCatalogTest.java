@@ -51,7 +51,7 @@ class BackupCatalogTest {
     }
 
     private Manifest manifest(String id) throws IOException, RejectedRequestException {
-        return BackupCatalog.manifest(new StoredManifests(location.store, ManifestSigner.NONE), new BackupId(id));
+        return new StoredManifests(location.store, ManifestSigner.NONE).requireLatest(new BackupId(id));
     }
 
     @Test
@@ -109,7 +109,7 @@ class BackupCatalogTest {
     void aCursorStaysValidWhenBackupsChange() throws Exception {
         makeFive();
         BackupPage first = location.catalog().list(2, Optional.empty());
-        new BackupDeletion(location.context(), location.store).begin(new BackupId("b4"), true);
+        new BackupDeletion(location.context(), location.repository(location.store)).begin(new BackupId("b4"), true);
         location.backup("z6");
         assertThat(ids(location.catalog().list(2, first.next()))).containsExactly("c3", "d2");
     }
@@ -163,7 +163,8 @@ class BackupCatalogTest {
             location.backup(id, "empty");
         }
         location.store.delete(new ObjectName("shard-0-empty-b1.tar.zst"));
-        new BackupVerifier(location.context(), location.store, new RecordingControl()).verify(new BackupId("b1"));
+        new BackupVerifier(location.context(), location.repository(location.store), new RecordingControl())
+                .verify(new BackupId("b1"));
         BackupPage page = location.catalog().list(1_000, Optional.empty());
         assertThat(ids(page)).containsExactly("b2", "b1-cluster-west", "b1-cluster-east", "b1");
         assertThat(page.backups().get(3).status()).isEqualTo(EntryStatus.DAMAGED);
@@ -212,7 +213,7 @@ class BackupCatalogTest {
         assertThat(manifest("b1").token()).isEqualTo("token-0");
         assertThat(rejectionReason("b2")).isEqualTo(Reason.UNUSABLE);
         assertThat(rejectionReason("b3")).isEqualTo(Reason.NOT_FOUND);
-        new BackupDeletion(location.context(), location.store).begin(new BackupId("b1"), true);
+        new BackupDeletion(location.context(), location.repository(location.store)).begin(new BackupId("b1"), true);
         assertThat(rejectionReason("b1")).isEqualTo(Reason.NOT_FOUND);
     }
 
@@ -226,7 +227,7 @@ class BackupCatalogTest {
         assertThat(reads).hasValue(6);
         assertThat(catalog.list(1_000, Optional.empty()).backups()).isEqualTo(first);
         assertThat(reads).hasValue(6);
-        BackupDeletion deletion = new BackupDeletion(location.context(), location.store);
+        BackupDeletion deletion = new BackupDeletion(location.context(), location.repository(location.store));
         deletion.begin(new BackupId("c3"), true);
         deletion.finish(new BackupId("c3"), new RecordingControl());
         assertThat(catalog.list(1_000, Optional.empty()).backups()).hasSize(5);
@@ -274,7 +275,7 @@ class BackupCatalogTest {
     }
 
     private BackupCatalog catalog(MemoryStore store) {
-        return new BackupCatalog(location.context(), Optional.empty(), store, LOCATION, new CatalogCache());
+        return new BackupCatalog(location.context(), Optional.empty(), location.repository(store), new CatalogCache());
     }
 
     private MemoryStore failing(Predicate<String> names) {

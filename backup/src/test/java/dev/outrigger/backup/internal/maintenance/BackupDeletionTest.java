@@ -277,7 +277,7 @@ class BackupDeletionTest {
         TestLocation here = location.withKey(ManifestSigner.with(SigningKey.of("0123456789abcdef".getBytes(UTF_8))));
         List<StoredObject> other = of("new");
         location.write("shard-7-x-old.tar.zst", "in no list".getBytes(UTF_8));
-        BackupDeletion removal = new BackupDeletion(here.context(), location.store);
+        BackupDeletion removal = new BackupDeletion(here.context(), here.repository(location.store));
         removal.begin(ID, true);
         assertThat(location.manifest("old")).contains("\"deleting\"", "shard-0-users-old.tar.zst", "\"signature\"");
         removal.finish(ID, new RecordingControl());
@@ -297,7 +297,7 @@ class BackupDeletionTest {
     }
 
     private BackupDeletion deletion(MemoryStore store) {
-        return new BackupDeletion(location.context(), store);
+        return new BackupDeletion(location.context(), location.repository(store));
     }
 
     private List<StoredObject> of(String id) throws IOException {

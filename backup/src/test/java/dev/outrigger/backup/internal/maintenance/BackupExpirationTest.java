@@ -40,7 +40,7 @@ class BackupExpirationTest {
     }
 
     private void expire(MemoryStore store) throws IOException {
-        new BackupExpiration(location.context(), store, control).run(Optional.of(KEEP_ONE), false);
+        new BackupExpiration(location.context(), location.repository(store), control).run(Optional.of(KEEP_ONE));
     }
 
     @Test
@@ -54,13 +54,16 @@ class BackupExpirationTest {
     @Test
     void aDryRunChangesNothingAndTellsWhatTheNextRunDeletes() throws Exception {
         List<StoredObject> before = location.allObjects();
-        BackupExpiration expiration = new BackupExpiration(location.context(), location.store, control);
-        List<BackupId> expired = expiration.run(Optional.of(KEEP_ONE), true);
-        GcResult removed = location.garbageCollection(location.store).dryRun(Optional.empty(), expired);
+        BackupExpiration expiration =
+                new BackupExpiration(location.context(), location.repository(location.store), control);
+        List<BackupId> expired = new BackupExpiration(
+                        location.context(), location.repository(location.store).dryRun(), control)
+                .run(Optional.of(KEEP_ONE));
+        GcResult removed = location.dryCollection().run(Optional.empty(), expired);
         assertThat(location.allObjects()).isEqualTo(before);
 
         assertThat(expired).containsExactly(new BackupId("b1"), new BackupId("b2"));
-        assertThat(expiration.run(Optional.of(KEEP_ONE), false)).isEqualTo(expired);
+        assertThat(expiration.run(Optional.of(KEEP_ONE))).isEqualTo(expired);
         assertThat(location.collectGarbage()).isEqualTo(removed);
         assertThat(removed.files()).isPositive();
     }

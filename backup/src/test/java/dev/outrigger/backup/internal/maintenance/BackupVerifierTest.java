@@ -49,7 +49,8 @@ class BackupVerifierTest {
 
     private VerifiedBackup verify(MemoryStore store) {
         try {
-            return new BackupVerifier(location.context(), store, new RecordingControl()).verify(B1);
+            return new BackupVerifier(location.context(), location.repository(store), new RecordingControl())
+                    .verify(B1);
         } catch (Exception e) {
             throw new AssertionError(e);
         }
@@ -189,7 +190,9 @@ class BackupVerifierTest {
     @Test
     void anInterruptIsNotALocationThatCannotBeWritten() {
         MemoryStore store = failing(Operation.REPLACE, new InterruptedIOException("the host closes"));
-        assertThatThrownBy(() -> new BackupVerifier(location.context(), store, new RecordingControl()).verify(B1))
+        assertThatThrownBy(
+                        () -> new BackupVerifier(location.context(), location.repository(store), new RecordingControl())
+                                .verify(B1))
                 .isInstanceOf(InterruptedIOException.class);
     }
 
@@ -217,8 +220,9 @@ class BackupVerifierTest {
         verify(location.store);
         MemoryStore late = pausedAt(Operation.REPLACE, "b1-cluster-damaged-", () -> {
             try {
-                new BackupDeletion(location.context(), location.store).begin(B1, true);
-                new BackupDeletion(location.context(), location.store).finish(B1, new RecordingControl());
+                new BackupDeletion(location.context(), location.repository(location.store)).begin(B1, true);
+                new BackupDeletion(location.context(), location.repository(location.store))
+                        .finish(B1, new RecordingControl());
                 assertThat(location.names()).containsExactly(manifestName("b1")); // the tombstone
             } catch (Exception e) {
                 throw new AssertionError(e);

@@ -35,7 +35,7 @@ class DamageDuringDeletionTest {
 
     private void findDamage(String id, String table) throws IOException {
         ObjectName file = new ObjectName("shard-0-" + table + "-" + id + ".tar.zst");
-        new BackupVerifier(location.context(), location.store, new RecordingControl())
+        new BackupVerifier(location.context(), location.repository(location.store), new RecordingControl())
                 .recordDamage(new BackupId(id), file, "corrupt");
     }
 
@@ -58,8 +58,8 @@ class DamageDuringDeletionTest {
     }
 
     private void keep(int backups, MemoryStore store) throws IOException {
-        new BackupExpiration(location.context(), store, control)
-                .run(Optional.of(new RetentionRule(TestLocation.RULE, backups, Optional.empty())), false);
+        new BackupExpiration(location.context(), location.repository(store), control)
+                .run(Optional.of(new RetentionRule(TestLocation.RULE, backups, Optional.empty())));
     }
 
     @Test
@@ -87,17 +87,15 @@ class DamageDuringDeletionTest {
 
     @Test
     void aDeletionByWriterKeepsTheLastGoodCopy() throws Exception {
-        new BackupExpiration(location.context(), withLateDamage(), control)
-                .run(
-                        new BackupSelection(location.context().writer(), Optional.empty(), Optional.empty(), false),
-                        false);
+        new BackupExpiration(location.context(), location.repository(withLateDamage()), control)
+                .run(new BackupSelection(location.context().writer(), Optional.empty(), Optional.empty(), false));
         assertThat(location.listedIds()).contains("b2");
     }
 
     @Test
     void aDeletionOfOneBackupKeepsTheLastGoodCopy() throws Exception {
-        new BackupDeletion(location.context(), location.store).begin(new BackupId("b1"), false);
-        BackupDeletion deletion = new BackupDeletion(location.context(), withLateDamage());
+        new BackupDeletion(location.context(), location.repository(location.store)).begin(new BackupId("b1"), false);
+        BackupDeletion deletion = new BackupDeletion(location.context(), location.repository(withLateDamage()));
         assertThatThrownBy(() -> deletion.begin(new BackupId("b2"), false))
                 .hasMessageContaining("it has the last good copy of table users");
     }

@@ -8,11 +8,12 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.names.DroppedTableName;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
-import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;
@@ -41,12 +42,12 @@ class DroppedTablesTest {
     }
 
     private List<BackupId> declare(TableName table, Check check) throws Exception {
-        return DroppedTables.add(location.context(), location.store, WRITER, table, check);
+        return DroppedTables.add(location.context(), location.repository(location.store), WRITER, table, check);
     }
 
     /** Returns which backups have a copy of a table that counts. */
     private List<String> copies(TableName table) throws Exception {
-        return new WriterBackups(location.context(), location.store, WRITER)
+        return new WriterBackups(location.context(), location.repository(location.store), WRITER)
                 .read().stream()
                         .filter(backup -> backup.tables().contains(table))
                         .map(backup -> backup.id().value())
@@ -88,7 +89,8 @@ class DroppedTablesTest {
         assertThat(declare(USERS, Check.NONE)).hasSize(2);
         assertThat(declarations()).hasSize(2);
         assertThat(copies(USERS)).isEmpty();
-        assertThat(DroppedTables.remove(location.store, WRITER, List.of(USERS))).isTrue();
+        assertThat(DroppedTables.remove(location.repository(location.store), WRITER, List.of(USERS)))
+                .isTrue();
         assertThat(copies(USERS)).containsExactly("b1", "b2");
     }
 
@@ -132,14 +134,15 @@ class DroppedTablesTest {
                 "b1-cluster-verified-20261121T120000Z-" + digits,
                 "shard-0-t-b1.tar.zst",
                 "t-b1-metadata.json")) {
-            ObjectName name =
-                    DroppedTables.newName(new WriterName("w".repeat(96)), new TableName(table), new Random(1));
+            ObjectName name = DroppedTableName.create(
+                            new WriterName("w".repeat(96)), new TableName(table), new Random(1))
+                    .file();
             assertThat(BackupNames.idOfManifest(name)).isEmpty();
             assertThat(BackupNames.idOfLock(name)).isEmpty();
             assertThat(MarkerName.of(name)).isEmpty();
             assertThat(VerificationName.of(name)).isEmpty();
             assertThat(DataFileName.of(name)).isEmpty();
-            assertThat(WriterIndex.Entry.parse(name)).isEmpty();
+            assertThat(IndexEntry.parse(name)).isEmpty();
         }
     }
 }

@@ -133,7 +133,8 @@ class GarbageCollectionTest {
         assertThatThrownBy(() -> location.backup("dead"))
                 .isInstanceOf(BackupConflictException.class)
                 .hasMessageContaining("aborted");
-        assertThatThrownBy(() -> new BackupDeletion(location.context(), location.store).begin(DEAD, true))
+        assertThatThrownBy(() ->
+                        new BackupDeletion(location.context(), location.repository(location.store)).begin(DEAD, true))
                 .isInstanceOfSatisfying(
                         RejectedRequestException.class,
                         e -> assertThat(e.reason()).isEqualTo(Reason.NOT_FOUND));
@@ -142,7 +143,8 @@ class GarbageCollectionTest {
     @Test
     void aTombstoneOfWhichNoFileIsLeftIsReadOnlyOnce() throws Exception {
         location.backup("deleted");
-        new BackupDeletion(location.context(), location.store).begin(new BackupId("deleted"), true);
+        new BackupDeletion(location.context(), location.repository(location.store))
+                .begin(new BackupId("deleted"), true);
         location.collectGarbage(); // removes the files
         location.collectGarbage(); // reads the tombstone
         MemoryStore watched = location.store.newClient();
@@ -157,7 +159,8 @@ class GarbageCollectionTest {
     @Test
     void anUnsignedTombstoneIsSignedWhileItIsAccepted() throws Exception {
         location.backup("deleted");
-        new BackupDeletion(location.context(), location.store).begin(new BackupId("deleted"), true);
+        new BackupDeletion(location.context(), location.repository(location.store))
+                .begin(new BackupId("deleted"), true);
         location.collectGarbage();
         ManifestSigner signer = ManifestSigner.with(SigningKey.of("0123456789abcdef".getBytes(UTF_8)));
         assertThat(location.withKey(signer).listedIds()).containsExactlyInAnyOrder("kept", "deleted");
@@ -168,13 +171,14 @@ class GarbageCollectionTest {
     @Test
     void aDryRunOnlyCounts() throws Exception {
         location.backup("deleted");
-        new BackupDeletion(location.context(), location.store).begin(new BackupId("deleted"), true);
+        new BackupDeletion(location.context(), location.repository(location.store))
+                .begin(new BackupId("deleted"), true);
         location.crashAfter("CREATE shard-0-empty-dead.tar.zst", TestLocation.NODE, "dead");
         crashesLate(TestLocation.NODE, "gone");
         location.write("shard-0-lost-b9.tar.zst", "nobody's".getBytes(UTF_8));
         List<StoredObject> before = location.allObjects();
         int unfinished = location.unfinished();
-        GcResult tried = location.garbageCollection(location.store).dryRun(Optional.empty(), List.of());
+        GcResult tried = location.dryCollection().run(Optional.empty(), List.of());
         assertThat(location.allObjects()).isEqualTo(before);
         assertThat(location.unfinished()).isEqualTo(unfinished).isPositive();
         assertThat(tried.deleted()).containsExactly(new BackupId("deleted"));
@@ -265,7 +269,7 @@ class GarbageCollectionTest {
     void aManifestThatTheStoreDoesNotReturnStopsNoCollection() throws Exception {
         BackupId deleted = new BackupId("deleted");
         location.backup(deleted.value());
-        new BackupDeletion(location.context(), location.store).begin(deleted, true);
+        new BackupDeletion(location.context(), location.repository(location.store)).begin(deleted, true);
         GcResult collected = location.garbageCollection(location.refusingToRead(manifestName("kept")))
                 .run(Optional.empty());
         assertThat(collected.leftAlone()).containsExactly(new BackupId("kept"));

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;
@@ -40,7 +40,9 @@ class LastCopyTest {
     }
 
     private void requireOtherCopies(String id) throws Exception {
-        new BackupDeletion(location.context(), location.store).requireDeletable(new BackupId(id), false);
+        new BackupDeletion(
+                        location.context(), location.repository(location.store).dryRun())
+                .begin(new BackupId(id), false);
     }
 
     private void assertRefused(String id, String reason) {
@@ -51,12 +53,15 @@ class LastCopyTest {
     }
 
     private void verify(String id) throws Exception {
-        new BackupVerifier(location.context(), location.store, new RecordingControl()).verify(new BackupId(id));
+        new BackupVerifier(location.context(), location.repository(location.store), new RecordingControl())
+                .verify(new BackupId(id));
     }
 
     private List<WriterBackup> backupsOfTheWriter() throws Exception {
         return new WriterBackups(
-                        location.context(), location.store, location.context().writer())
+                        location.context(),
+                        location.repository(location.store),
+                        location.context().writer())
                 .read();
     }
 
@@ -102,7 +107,7 @@ class LastCopyTest {
                 reads.add(operation + " " + name);
             }
         });
-        LastCopyCheck check = new LastCopyCheck(location.context(), counting, Set.of(oldest));
+        LastCopyCheck check = new LastCopyCheck(location.context(), location.repository(counting), Set.of(oldest));
         assertThatThrownBy(() -> check.require(oldest, backups))
                 .hasMessageContaining("it has the last good copy of table empty");
         assertThat(reads).containsExactly("LIST b20-cluster-", "READ b20-cluster-metadata.json");
@@ -119,7 +124,7 @@ class LastCopyTest {
 
         // A restore adds what it has found.
         ObjectName users = new ObjectName("shard-0-users-b2.tar.zst");
-        new BackupVerifier(location.context(), location.store, new RecordingControl())
+        new BackupVerifier(location.context(), location.repository(location.store), new RecordingControl())
                 .recordDamage(new BackupId("b2"), users, "corrupt");
         assertRefused("b1", "it has the last good copy of table users");
     }
@@ -169,9 +174,9 @@ class LastCopyTest {
     void nothingIsDeletedWithoutConfirmationIfTheOtherBackupsAreUnknown() throws Exception {
         location.backup("b1", "users");
         location.backup("b2", "users");
-        location.store.delete(WriterIndex.Entry.parse(new ObjectName("node-1~000000000001~b1.index"))
+        location.store.delete(IndexEntry.parse(new ObjectName("node-1~000000000001~b1.index"))
                 .orElseThrow()
-                .name());
+                .file());
         assertRefused("b1", "it is unknown which other backups its writer has");
         location.backup("b3", "users");
         location.write("b2-cluster-metadata.json", "{".getBytes(UTF_8));

@@ -64,7 +64,7 @@ class RestoreDeletionRaceTest {
     /** Returns whether the deletion succeeds. */
     private boolean delete(MemoryStore store) throws IOException {
         try {
-            new BackupDeletion(location.context(), store).begin(ID, true);
+            new BackupDeletion(location.context(), location.repository(store)).begin(ID, true);
             return true;
         } catch (RejectedRequestException e) {
             assertThat(e.reason()).isEqualTo(Reason.CONFLICT);
@@ -75,7 +75,7 @@ class RestoreDeletionRaceTest {
     private Duration collectMarkers(boolean hasRestoreEnded) throws IOException {
         return new MarkerCleanup(
                         location.context(),
-                        location.store.newClient(),
+                        location.repository(location.store.newClient()),
                         marker -> hasRestoreEnded,
                         new RecordingControl())
                 .run();
@@ -85,7 +85,8 @@ class RestoreDeletionRaceTest {
     void aBackupThatIsBeingRestoredIsNotDeleted() throws Exception {
         assertThat(beginRestore(location.store)).isTrue();
         List<String> before = location.names();
-        assertThatThrownBy(() -> new BackupDeletion(location.context(), location.store).begin(ID, true))
+        assertThatThrownBy(() ->
+                        new BackupDeletion(location.context(), location.repository(location.store)).begin(ID, true))
                 .hasMessage(
                         "backup_id: 'b1' is being restored since 2026-01-01T00:00:00Z by node node-2, job job-7"
                                 + " (expected: one that no restore uses; wait, or if that node is gone, send DELETE /backups/b1/restores/{restore_id})");
@@ -152,7 +153,7 @@ class RestoreDeletionRaceTest {
     @Test
     void theMarkersOfADeletedBackupAreRemoved() throws Exception {
         delete(location.store);
-        new BackupDeletion(location.context(), location.store).finish(ID, new RecordingControl());
+        new BackupDeletion(location.context(), location.repository(location.store)).finish(ID, new RecordingControl());
         assertThat(location.names()).containsExactly(manifestName("b1"));
         new BackupMarkers(location.store)
                 .write(new BackupMarker(RESTORE, "node-2", Optional.empty(), TestLocation.START));

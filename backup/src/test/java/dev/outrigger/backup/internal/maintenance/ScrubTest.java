@@ -85,7 +85,7 @@ class ScrubTest {
     /** There can be thousands, and a directory is read as a whole to find the results of one backup. */
     @Test
     void aTombstoneIsSkippedBeforeResultsAreListed() throws Exception {
-        new BackupDeletion(location.context(), location.store).begin(new BackupId("b2"), true);
+        new BackupDeletion(location.context(), location.repository(location.store)).begin(new BackupId("b2"), true);
         MemoryStore watched = location.store.newClient();
         FaultInjector steps = FaultInjector.none();
         watched.setHook(steps);
@@ -131,7 +131,7 @@ class ScrubTest {
     }
 
     private Scrub scrub(MemoryStore store, RecordingControl watching) {
-        return new Scrub(location.context(), store, verified::add, watching);
+        return new Scrub(location.context(), location.repository(store), verified::add, watching);
     }
 
     private List<EntryStatus> statuses() throws Exception {

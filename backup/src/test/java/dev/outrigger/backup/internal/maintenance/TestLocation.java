@@ -16,12 +16,15 @@ import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -106,17 +109,28 @@ public final class TestLocation {
         BackupContext writer = context(node, Throttle.NONE, 1);
         BackupRequest request = new BackupRequest(
                 new BackupId(id),
-                LOCATION,
+                Location.parse(LOCATION),
                 Stream.of(names).map(TableName::new).toList(),
                 token,
                 START.plusSeconds(3_600L * backups++),
                 Optional.of(RULE));
         return new BackupAttempt(
-                writer, Optional.empty(), request, through, new StoreCapabilities(true, true), "job-" + id, control);
+                writer,
+                Optional.empty(),
+                request,
+                repository(through),
+                new StoreCapabilities(true, true),
+                "job-" + id,
+                control);
     }
 
     public BackupContext context() {
         return context(Throttle.NONE);
+    }
+
+    /** Returns the repository at this location, through one of its stores. */
+    public BackupRepository repository(MemoryStore through) {
+        return new BackupRepository(Location.parse(LOCATION), through, signer);
     }
 
     public BackupContext context(Throttle throttle) {
@@ -130,7 +144,6 @@ public final class TestLocation {
                 "boot-1",
                 PRODUCT,
                 tables,
-                signer,
                 throttle,
                 parallelShards,
                 Compression.DEFAULT,
@@ -149,7 +162,11 @@ public final class TestLocation {
     }
 
     public GarbageCollection garbageCollection(MemoryStore through, String... running) {
-        return new GarbageCollection(context(), through, LOCATION, cache, jobs(running), new RecordingControl());
+        return new GarbageCollection(context(), repository(through), cache, jobs(running), new RecordingControl());
+    }
+
+    public GarbageCollection dryCollection() {
+        return new GarbageCollection(context(), repository(store).dryRun(), cache, jobs(), new RecordingControl());
     }
 
     /** Returns a store that does not return an object, though it exists, until somebody replaces it. */
@@ -180,11 +197,11 @@ public final class TestLocation {
     }
 
     public VerificationResult verify(String id) throws Exception {
-        return new Verification(context(), store.newClient(), new RecordingControl()).run(new BackupId(id));
+        return new Verification(context(), repository(store.newClient()), new RecordingControl()).run(new BackupId(id));
     }
 
     public BackupCatalog catalog() {
-        return new BackupCatalog(context(), Optional.empty(), store, LOCATION, new CatalogCache());
+        return new BackupCatalog(context(), Optional.empty(), repository(store), new CatalogCache());
     }
 
     public List<String> listedIds() throws Exception {
@@ -199,7 +216,7 @@ public final class TestLocation {
      */
     public List<StoredObject> allObjects() throws IOException {
         return store.newClient().list("", "", PAGE).stream()
-                .filter(object -> WriterIndex.Entry.parse(object.name()).isEmpty())
+                .filter(object -> IndexEntry.parse(object.name()).isEmpty())
                 .toList();
     }
 

@@ -188,7 +188,7 @@ class VerificationTest {
     void theThrottleIsAskedForEveryByte() throws Exception {
         AtomicLong asked = new AtomicLong();
         RecordingControl control = new RecordingControl();
-        new Verification(location.context(reportingTo(asked::addAndGet)), location.store, control)
+        new Verification(location.context(reportingTo(asked::addAndGet)), location.repository(location.store), control)
                 .run(new BackupId("b1"));
         assertThat(asked.get()).isGreaterThan("alphabetagamma".length());
     }
@@ -199,8 +199,8 @@ class VerificationTest {
             Thread.currentThread().interrupt(); // The host closes.
             return Duration.ofHours(1);
         });
-        assertThatThrownBy(
-                        () -> new Verification(context, location.store, new RecordingControl()).run(new BackupId("b1")))
+        assertThatThrownBy(() -> new Verification(context, location.repository(location.store), new RecordingControl())
+                        .run(new BackupId("b1")))
                 .isInstanceOf(InterruptedIOException.class);
     }
 
@@ -215,7 +215,7 @@ class VerificationTest {
     }
 
     private Verification verification(MemoryStore store, JobControl control) {
-        return new Verification(location.context(), store, control);
+        return new Verification(location.context(), location.repository(store), control);
     }
 
     private boolean runs(JobControl control) {
@@ -230,7 +230,7 @@ class VerificationTest {
 
     private void delete(String id) throws IOException {
         try {
-            BackupDeletion removal = new BackupDeletion(location.context(), location.store);
+            BackupDeletion removal = new BackupDeletion(location.context(), location.repository(location.store));
             removal.begin(new BackupId(id), true);
             removal.finish(new BackupId(id), new RecordingControl());
         } catch (RejectedRequestException e) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.names.MarkerName.Kind;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
-import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.time.Instant;
@@ -39,7 +38,7 @@ class MarkerNameTest {
             assertThat(BackupNames.idOfLock(name.file())).isEmpty();
             assertThat(DataFileName.of(name.file())).isEmpty();
             assertThat(VerificationName.of(name.file())).isEmpty();
-            assertThat(WriterIndex.Entry.parse(name.file())).isEmpty();
+            assertThat(IndexEntry.parse(name.file())).isEmpty();
         }
     }
 

@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.maintenance.TestLocation;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.DataFileName;
 import dev.outrigger.backup.internal.repository.FileOwners.Owner;
@@ -23,7 +22,7 @@ class FileOwnersTest {
     void aBackupThatBeginsDuringACollectionKeepsItsFiles() throws Exception {
         TestLocation location = new TestLocation(directory);
         location.backup("monday", "users");
-        FileOwners owners = new FileOwners(location.store, ManifestSigner.NONE, 1);
+        FileOwners owners = new FileOwners(location.repository(location.store), 1);
         owners.add(new BackupId("monday"));
         // Table "empty-full" of backup "monday", or table "empty" of backup "full-monday".
         assertThat(owner(owners, new ObjectName("empty-full-monday-metadata.json")))

@@ -1,11 +1,13 @@
 package dev.outrigger.backup.internal.restore;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.manifest.BackupFile;
@@ -73,23 +75,24 @@ class DamagedBackupTest {
 
     /** Restores some tables, or all if none is named. Returns the restored ones. */
     private Set<TableName> run(ManifestSigner signer, TableName... tables) throws Exception {
-        RestoreContext context = RestoreFixture.context(fixture.tables, fixture.plans, signer, 1);
-        RestoreRequest request =
-                new RestoreRequest(RestoreFixture.ID, "s3://memory", List.of(tables), RestoreMode.OVERWRITE, Map.of());
+        RestoreContext context = RestoreFixture.context(fixture.tables, fixture.plans, 1);
+        RestoreRequest request = new RestoreRequest(
+                RestoreFixture.ID, TestRepository.MEMORY, List.of(tables), RestoreMode.OVERWRITE, Map.of());
         try {
-            RestorePlan plan = new RestorePlanner(context, sharedStore, (table, shard) -> true)
+            RestorePlan plan = new RestorePlanner(context, repository(sharedStore, signer), (table, shard) -> true)
                     .plan(RestoreFixture.RESTORE, request, DryRun.METADATA);
-            return carryOut(context, plan);
+            return carryOut(context, plan, signer);
         } catch (RejectedRequestException e) {
             return Set.of();
         }
     }
 
-    private Set<TableName> carryOut(RestoreContext context, RestorePlan plan) throws Exception {
+    private Set<TableName> carryOut(RestoreContext context, RestorePlan plan, ManifestSigner signer) throws Exception {
         fixture.plans.write(RestoreFixture.RESTORE, PlanStore.ABSENT, plan.encode());
         Set<TableName> live = new TreeSet<>();
-        for (RestoredTable table :
-                new RestoreJob(context, RestoreFixture.RESTORE, location -> sharedStore).run(new RecordingControl())) {
+        for (RestoredTable table : new RestoreJob(
+                        context, RestoreFixture.RESTORE, location -> repository(sharedStore, signer))
+                .run(new RecordingControl())) {
             if (table.status().equals("completed")) {
                 live.add(table.name());
             }
@@ -189,8 +192,8 @@ class DamagedBackupTest {
     @Test
     void aTruncatedOrLongerFileIsDetectedBeforeAndAfterPlanning() throws Exception {
         backUp(KEY);
-        RestoreContext context = RestoreFixture.context(fixture.tables, fixture.plans, KEY, 1);
-        RestorePlan plan = new RestorePlanner(context, sharedStore, (table, shard) -> true)
+        RestoreContext context = RestoreFixture.context(fixture.tables, fixture.plans, 1);
+        RestorePlan plan = new RestorePlanner(context, repository(sharedStore, KEY), (table, shard) -> true)
                 .plan(RestoreFixture.RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
         for (ObjectName file : files()) {
             byte[] content = content(file);
@@ -200,7 +203,7 @@ class DamagedBackupTest {
                     sharedStore.replace(file, Arrays.copyOf(content, length));
                     assertThat(run(KEY)).as(when).isEmpty();
                     assertRightOrUntouched(when, Set.of());
-                    Set<TableName> live = carryOut(context, plan);
+                    Set<TableName> live = carryOut(context, plan, KEY);
                     assertThat(live).as(when).hasSizeLessThan(2);
                     assertRightOrUntouched(when, live);
                 }
@@ -214,8 +217,8 @@ class DamagedBackupTest {
         backUp(KEY);
         sharedStore.putIfAbsent(new ObjectName("shard-2-orders-b1.tar.zst"), "nobody's".getBytes(UTF_8));
         sharedStore.putIfAbsent(new ObjectName("other-b1-metadata.json"), "nobody's".getBytes(UTF_8));
-        RestoreContext context = RestoreFixture.context(fixture.tables, fixture.plans, KEY, 1);
-        RestorePlan plan = new RestorePlanner(context, sharedStore, (table, shard) -> true)
+        RestoreContext context = RestoreFixture.context(fixture.tables, fixture.plans, 1);
+        RestorePlan plan = new RestorePlanner(context, repository(sharedStore, KEY), (table, shard) -> true)
                 .plan(RestoreFixture.RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
         for (ObjectName file : files()) {
             byte[] content = content(file);
@@ -223,8 +226,8 @@ class DamagedBackupTest {
             boolean needed = !new String(content, ISO_8859_1).equals("nobody's");
             assertThat(run(KEY)).as("without %s", file).hasSize(needed ? 0 : 2);
             fixture = new RestoreFixture(sharedStore, directory.resolve("without-" + file));
-            RestoreContext here = RestoreFixture.context(fixture.tables, fixture.plans, KEY, 1);
-            Set<TableName> live = carryOut(here, plan);
+            RestoreContext here = RestoreFixture.context(fixture.tables, fixture.plans, 1);
+            Set<TableName> live = carryOut(here, plan, KEY);
             assertThat(live).as("without %s", file).hasSizeBetween(needed ? 0 : 2, needed ? 1 : 2);
             assertRightOrUntouched("without " + file, live);
             sharedStore.putIfAbsent(file, content);

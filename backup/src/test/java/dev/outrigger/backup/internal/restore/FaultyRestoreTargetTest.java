@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.restore;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -96,12 +97,12 @@ class FaultyRestoreTargetTest {
     }
 
     private RestoreJob plan(RestoreTarget target, int parallelShards, RestoreMode mode) throws Exception {
-        RestoreContext context = RestoreFixture.context(target, fixture.plans, ManifestSigner.NONE, parallelShards);
+        RestoreContext context = RestoreFixture.context(target, fixture.plans, parallelShards);
         RestoreRequest request = RestoreFixture.request(mode);
-        RestorePlan plan = new RestorePlanner(context, sharedStore, (table, shard) -> true)
+        RestorePlan plan = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
                 .plan(RestoreFixture.RESTORE, request, DryRun.METADATA);
         fixture.plans.write(RestoreFixture.RESTORE, PlanStore.ABSENT, plan.encode());
-        return new RestoreJob(context, RestoreFixture.RESTORE, location -> sharedStore);
+        return new RestoreJob(context, RestoreFixture.RESTORE, location -> repository(sharedStore));
     }
 
     private void assertOrdersFails(RestoreTarget target) throws Exception {

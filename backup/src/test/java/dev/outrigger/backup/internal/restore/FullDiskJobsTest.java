@@ -1,10 +1,12 @@
 package dev.outrigger.backup.internal.restore;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.TmpfsMount;
 import dev.outrigger.backup.internal.archive.Compression;
@@ -14,7 +16,6 @@ import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.TableStatus;
@@ -140,16 +141,16 @@ class FullDiskJobsTest {
                 "kv-node",
                 target,
                 plans,
-                ManifestSigner.NONE,
                 Throttle.NONE,
                 2,
                 (location, backup, file, reason) -> {},
                 new RestorePriority());
-        RestoreRequest request = new RestoreRequest(ID, "file:///memory", List.of(), RestoreMode.OVERWRITE, Map.of());
-        RestorePlan plan =
-                new RestorePlanner(context, store, (table, shard) -> true).plan(id, request, DryRun.METADATA);
+        RestoreRequest request =
+                new RestoreRequest(ID, TestRepository.MEMORY, List.of(), RestoreMode.OVERWRITE, Map.of());
+        RestorePlan plan = new RestorePlanner(context, repository(store), (table, shard) -> true)
+                .plan(id, request, DryRun.METADATA);
         plans.write(id, PlanStore.ABSENT, plan.encode());
-        return new RestoreJob(context, id, location -> store).run(new RecordingControl());
+        return new RestoreJob(context, id, location -> repository(store)).run(new RecordingControl());
     }
 
     private static BackupAttempt attempt(
@@ -160,16 +161,15 @@ class FullDiskJobsTest {
                 "boot-1",
                 new Product("kv-node", "1.2.3"),
                 tables,
-                ManifestSigner.NONE,
                 Throttle.NONE,
                 2,
                 Compression.DEFAULT,
                 InstantSource.system(),
                 Seeds.newRandom());
         BackupRequest request = new BackupRequest(
-                ID, location.toString(), wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
+                ID, location, wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         return new BackupAttempt(
-                context, Optional.empty(), request, store, CAPABILITIES, "job-1", new RecordingControl());
+                context, Optional.empty(), request, repository(store), CAPABILITIES, "job-1", new RecordingControl());
     }
 
     /** Returns text that zstd cannot compress. */

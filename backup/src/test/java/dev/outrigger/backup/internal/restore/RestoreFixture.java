@@ -1,11 +1,13 @@
 package dev.outrigger.backup.internal.restore;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StepListener;
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.archive.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
@@ -74,27 +76,36 @@ public final class RestoreFixture {
                 "boot-1",
                 new Product("kv-node", "1.2.3"),
                 tables,
-                signer,
                 Throttle.NONE,
                 1,
                 Compression.DEFAULT,
                 InstantSource.system(),
                 Seeds.newRandom());
         BackupRequest request = new BackupRequest(
-                ID, "s3://memory", List.of(), "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
+                ID,
+                TestRepository.MEMORY,
+                List.of(),
+                "token",
+                Instant.parse("2026-11-01T02:03:04.567Z"),
+                Optional.empty());
         StoreCapabilities capabilities = new StoreCapabilities(true, true);
-        new BackupAttempt(context, Optional.empty(), request, place, capabilities, "job-1", new RecordingControl())
+        new BackupAttempt(
+                        context,
+                        Optional.empty(),
+                        request,
+                        repository(place, signer),
+                        capabilities,
+                        "job-1",
+                        new RecordingControl())
                 .run();
         return tables.contents();
     }
 
-    public static RestoreContext context(
-            RestoreTarget target, PlanStore plans, ManifestSigner signer, int parallelShards) {
+    public static RestoreContext context(RestoreTarget target, PlanStore plans, int parallelShards) {
         return new RestoreContext(
                 "kv-node",
                 target,
                 plans,
-                signer,
                 Throttle.NONE,
                 parallelShards,
                 (location, backup, file, reason) -> {},
@@ -102,7 +113,7 @@ public final class RestoreFixture {
     }
 
     public static RestoreRequest request(RestoreMode mode) {
-        return new RestoreRequest(ID, "s3://memory", List.of(), mode, Map.of());
+        return new RestoreRequest(ID, TestRepository.MEMORY, List.of(), mode, Map.of());
     }
 
     /** Runs one process. It continues an existing plan, or creates one. */
@@ -115,20 +126,20 @@ public final class RestoreFixture {
         store.setHook(faults);
         tables.setListener(faults);
         plans.setListener(faults);
-        RestoreContext site = context(tables, plans, ManifestSigner.NONE, 1);
+        RestoreContext site = context(tables, plans, 1);
         if (plans.read(RESTORE).isEmpty()) {
-            RestorePlan plan =
-                    new RestorePlanner(site, store, (table, shard) -> true).plan(RESTORE, request, DryRun.METADATA);
+            RestorePlan plan = new RestorePlanner(site, repository(store), (table, shard) -> true)
+                    .plan(RESTORE, request, DryRun.METADATA);
             plans.write(RESTORE, PlanStore.ABSENT, plan.encode());
         }
-        return new RestoreJob(site, RESTORE, location -> store).run(control);
+        return new RestoreJob(site, RESTORE, location -> repository(store)).run(control);
     }
 
     /** Ends the restore without another attempt. */
     List<RestoredTable> abort() throws IOException {
         clearFaults();
-        RestoreContext site = context(tables, plans, ManifestSigner.NONE, 1);
-        return new RestoreJob(site, RESTORE, location -> sharedStore.newClient()).abort("canceled");
+        RestoreContext site = context(tables, plans, 1);
+        return new RestoreJob(site, RESTORE, location -> repository(sharedStore.newClient())).abort("canceled");
     }
 
     RestorePlan plan() throws IOException {

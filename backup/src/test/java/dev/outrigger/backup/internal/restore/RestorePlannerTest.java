@@ -1,11 +1,13 @@
 package dev.outrigger.backup.internal.restore;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.RestoreContext;
@@ -58,7 +60,7 @@ class RestorePlannerTest {
         Map<TableName, TableName> names = new HashMap<>();
         renamed.forEach((from, to) -> names.put(new TableName(from), new TableName(to)));
         List<TableName> asked = Stream.of(tables).map(TableName::new).toList();
-        return new RestoreRequest(RestoreFixture.ID, "s3://memory", asked, mode, names);
+        return new RestoreRequest(RestoreFixture.ID, TestRepository.MEMORY, asked, mode, names);
     }
 
     private static RestoreRequest overwrite() {
@@ -158,8 +160,8 @@ class RestorePlannerTest {
 
     @Test
     void aMissingBackupIsNotFound() throws Exception {
-        RestoreRequest absent =
-                new RestoreRequest(new BackupId("b2"), "s3://memory", List.of(), RestoreMode.OVERWRITE, Map.of());
+        RestoreRequest absent = new RestoreRequest(
+                new BackupId("b2"), TestRepository.MEMORY, List.of(), RestoreMode.OVERWRITE, Map.of());
         assertRefused(
                 absent,
                 Reason.NOT_FOUND,
@@ -206,7 +208,7 @@ class RestorePlannerTest {
 
     @Test
     void aRestoreWithoutEnoughSpaceIsRejected() throws Exception {
-        long raw = new RestorePlanner(context(fixture.plans), sharedStore, (table, shard) -> true)
+        long raw = new RestorePlanner(context(fixture.plans), repository(sharedStore), (table, shard) -> true)
                 .plan(new RestoreId("x"), overwrite(), DryRun.METADATA)
                 .tables()
                 .size();
@@ -233,7 +235,6 @@ class RestorePlannerTest {
                 "kv-node",
                 fixture.tables,
                 plans,
-                ManifestSigner.NONE,
                 Throttle.NONE,
                 1,
                 (location, backup, file, reason) -> {},
@@ -242,7 +243,7 @@ class RestorePlannerTest {
 
     @Test
     void aTableOfAnotherRestoreIsRejected() throws Exception {
-        RestorePlan other = new RestorePlanner(context(fixture.plans), sharedStore, (table, shard) -> true)
+        RestorePlan other = new RestorePlanner(context(fixture.plans), repository(sharedStore), (table, shard) -> true)
                 .plan(new RestoreId("other"), overwrite(), DryRun.METADATA);
         fixture.plans.write(other.restore(), PlanStore.ABSENT, other.encode());
         assertThatThrownBy(() -> run(overwrite()))

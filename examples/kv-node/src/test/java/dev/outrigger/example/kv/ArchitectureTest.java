@@ -61,8 +61,8 @@ class ArchitectureTest {
                 backup.internal.maintenance backup.internal.repository backup.internal.restore
             backup.internal.names: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.manifest backup.internal.repository backup.internal.restore
-            backup.internal.repository: backup.internal.cluster backup.internal.create backup.internal.jobs backup.internal.maintenance \
-                backup.internal.restore
+            backup.internal.repository: backup backup.internal.cluster backup.internal.create backup.internal.jobs \
+                backup.internal.maintenance backup.internal.restore
             backup.internal.restore: backup backup.internal.cluster backup.internal.jobs
             backup.internal.task: backup backup.internal.cluster backup.internal.jobs
             backup.location: backup

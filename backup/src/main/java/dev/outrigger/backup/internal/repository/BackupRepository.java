@@ -1,0 +1,160 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/**
+ * The backups at one open location. It alone has the store and the keys, so all access to a location goes through it and its parts. Safe for
+ * use by many threads.
+ */
+public final class BackupRepository implements AutoCloseable {
+
+    /** An object store needs some 20 ms for each request, and there can be 10,000 shards. */
+    private static final int MAX_LOOKUPS = 16;
+
+    private final Location location;
+    private final ObjectStore store;
+    private final ManifestSigner signer;
+
+    /** @param store at the location; closed with the repository */
+    public BackupRepository(Location location, ObjectStore store, ManifestSigner signer) {
+        this.location = location;
+        this.store = store;
+        this.signer = signer;
+    }
+
+    /** Opens repositories. */
+    @FunctionalInterface
+    public interface Opener {
+
+        /**
+         * Opens the repository at a location in canonical form; the caller closes it.
+         *
+         * @throws RejectedRequestException if the location is malformed or not allowed
+         */
+        BackupRepository open(String location) throws IOException, RejectedRequestException;
+    }
+
+    /** Receives the files of a listing, one after another. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(RepositoryFile file, StoredObject object) throws IOException;
+    }
+
+    public Location location() {
+        return location;
+    }
+
+    /** Returns a view of this repository in which writes and removals have no effect. */
+    public BackupRepository dryRun() {
+        return new BackupRepository(location, new DryRunStore(store), signer);
+    }
+
+    public boolean isDryRun() {
+        return store instanceof DryRunStore;
+    }
+
+    public StoredManifests manifests() {
+        return new StoredManifests(store, signer);
+    }
+
+    public StoredLocks locks() {
+        return new StoredLocks(store, signer);
+    }
+
+    public BackupMarkers markers() {
+        return new BackupMarkers(store);
+    }
+
+    public VerificationRecords verifications() {
+        return new VerificationRecords(store);
+    }
+
+    public WriterIndex index() {
+        return new WriterIndex(store);
+    }
+
+    public Records records() {
+        return new Records(store);
+    }
+
+    /** Returns the writes that decide whether a backup exists. */
+    public BackupCommit commitOf(BackupId id, BackupContext context) {
+        return new BackupCommit(context, id, store, signer);
+    }
+
+    /** Returns a removal of files, which reports its progress to a job. */
+    public FileRemoval removal(JobControl control) {
+        return new FileRemoval(store, signer, control);
+    }
+
+    /** Begins to write the archive of a shard, as {@link ObjectStore#create} does. */
+    public ObjectSink createArchive(ObjectName name, long maxBytes) throws IOException {
+        return store.create(name, maxBytes);
+    }
+
+    /** Opens a data file for reading, if it exists. */
+    public Optional<InputStream> read(BackupFile file) throws IOException {
+        return store.read(file.name());
+    }
+
+    /** Returns length and version of a file, if it exists. */
+    public Optional<StoredObject> stat(ObjectName name) throws IOException {
+        return store.stat(name);
+    }
+
+    /**
+     * Does the same for many files, in the order of their names.
+     *
+     * @param parallelShards how many shards the node processes at once; up to 1, the calling thread sends one request after the other
+     */
+    public List<Optional<StoredObject>> stat(List<ObjectName> names, int parallelShards) throws IOException {
+        List<Callable<Optional<StoredObject>>> requests = new ArrayList<>();
+        names.forEach(name -> requests.add(() -> store.stat(name)));
+        return new ShardThreads("lookup", parallelShards <= 1 ? 0 : MAX_LOOKUPS).runIo(requests);
+    }
+
+    /** Returns when a file was written, by the clock of the store, if it exists. */
+    public Optional<Instant> modifiedAt(RepositoryFile file) throws IOException {
+        return store.modifiedAt(file.file());
+    }
+
+    /** Lists all files of this library, ascending by name. The visitor may remove files. */
+    public void forEach(Visitor visitor) throws IOException {
+        store.forEach(object -> {
+            Optional<RepositoryFile> file = RepositoryFile.parse(object.name());
+            if (file.isPresent()) {
+                visitor.visit(file.get(), object);
+            }
+        });
+    }
+
+    /** Tests what the store can do, as {@link ObjectStore#probe} does. */
+    public StoreCapabilities probe(String owner) throws IOException {
+        return store.probe(owner);
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

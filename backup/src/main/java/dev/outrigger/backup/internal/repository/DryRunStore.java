@@ -1,0 +1,109 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A store that reads another one, and passes no write and no deletion on. The latest deleted objects look deleted, so that no file of a backup
+ * is counted twice. It remembers no more, since memory must not grow with the number of files. Safe for use by many threads.
+ */
+final class DryRunStore implements ObjectStore {
+
+    private static final int MAX_REMEMBERED = 20_000;
+
+    private final ObjectStore store;
+    private final Set<ObjectName> deleted = new LinkedHashSet<>(); // guarded by this; oldest first
+
+    DryRunStore(ObjectStore store) {
+        this.store = store;
+    }
+
+    @Override
+    public ObjectSink create(ObjectName name, long maxBytes) {
+        throw new IllegalStateException("a dry run writes no archive");
+    }
+
+    @Override
+    public StoredObject putIfAbsent(ObjectName name, byte[] content) {
+        return replace(name, content);
+    }
+
+    @Override
+    public StoredObject replace(ObjectName name, byte[] content) {
+        return new StoredObject(name, content.length, "");
+    }
+
+    @Override
+    public synchronized void delete(ObjectName name) {
+        deleted.add(name);
+        if (deleted.size() > MAX_REMEMBERED) {
+            deleted.remove(deleted.iterator().next());
+        }
+    }
+
+    private synchronized boolean isDeleted(ObjectName name) {
+        return deleted.contains(name);
+    }
+
+    @Override
+    public Optional<StoredObject> stat(ObjectName name) throws IOException {
+        return isDeleted(name) ? Optional.empty() : store.stat(name);
+    }
+
+    @Override
+    public Optional<InputStream> read(ObjectName name) throws IOException {
+        return isDeleted(name) ? Optional.empty() : store.read(name);
+    }
+
+    @Override
+    public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
+        return store.modifiedAt(name);
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        return store.list(prefix, after, limit);
+    }
+
+    /** A directory is read once for all pages. */
+    @Override
+    public void forEach(String prefix, Visitor visitor) throws IOException {
+        store.forEach(prefix, visitor);
+    }
+
+    @Override
+    public void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
+        store.forEach(prefixes, visitor);
+    }
+
+    @Override
+    public Set<ObjectName> unfinished() throws IOException {
+        return store.unfinished();
+    }
+
+    @Override
+    public int removeUnfinished(String prefix, boolean dryRun) throws IOException {
+        return store.removeUnfinished(prefix, true);
+    }
+
+    @Override
+    public StoreCapabilities probe(String owner) {
+        throw new IllegalStateException("a dry run writes no probe");
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,184 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.LockRecord;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Removes data files and locks. Nobody else does. One rule makes that safe: a data file has one owner, and is removed only if that backup can
+ * never name it again. So it does not matter how late a removal happens. Each method says why the rule holds for it.
+ *
+ * <p>A writer removes what it knows to have written. A garbage collection looks at each file first, and counts it. Used by one thread.
+ */
+public final class FileRemoval {
+
+    private final ObjectStore store;
+    private final ManifestSigner signer;
+    private final JobControl control;
+
+    private long files;
+    private long bytes;
+    private int unfinishedWrites;
+
+    FileRemoval(ObjectStore store, ManifestSigner signer, JobControl control) {
+        this.store = store;
+        this.signer = signer;
+        this.control = control;
+    }
+
+    /** Removes files of the caller's attempt at a backup, which will not commit them. No other attempt uses their names. */
+    public void removeOwn(List<ObjectName> names) throws IOException {
+        store.removeUnfinished(names);
+        for (ObjectName name : names) {
+            store.delete(name);
+        }
+    }
+
+    /**
+     * Removes the files that the caller's lock names and its backup does not, and then the lock.
+     *
+     * @param decided the manifest or tombstone of the backup
+     */
+    public void release(LockRecord lock, Manifest decided) throws IOException {
+        BackupNames names = new BackupNames(decided.id());
+        removeUnfinished(names.lock());
+        removeUnfinished(names.manifest());
+        removeOwn(unused(lock.files(decided.id()), decided));
+        store.delete(names.lock());
+    }
+
+    /** Removes the files that the caller has written and their backup does not name, if they still are what was written. */
+    public void removeUnused(List<StoredObject> written, Manifest decided) throws IOException {
+        Set<ObjectName> unused = Set.copyOf(unused(written.stream().map(StoredObject::name), decided));
+        for (StoredObject file : written) {
+            if (unused.contains(file.name()) && store.stat(file.name()).equals(Optional.of(file))) {
+                store.delete(file.name());
+            }
+        }
+    }
+
+    /** Removes a file that the caller has just written, unless its backup names it. Returns whether it is removed. */
+    public boolean removeIfUnused(ObjectName written, Manifest decided) throws IOException {
+        boolean isUnused = !unused(Stream.of(written), decided).isEmpty();
+        if (isUnused) {
+            store.delete(written);
+        }
+        return isUnused;
+    }
+
+    /** Collects the files that a lock names and its backup does not, and then the lock. Returns these files. */
+    public List<ObjectName> collectUnused(StoredLock lock, Manifest decided) throws IOException {
+        List<ObjectName> unused = unused(lock.files(), decided);
+        collect(unused);
+        store.delete(lock.stored().name());
+        return unused;
+    }
+
+    private static List<ObjectName> unused(Stream<ObjectName> names, Manifest decided) {
+        Set<ObjectName> used = decided.files().map(BackupFile::name).collect(Collectors.toSet());
+        return names.filter(name -> !used.contains(name)).toList();
+    }
+
+    /**
+     * Collects the files of a deleted backup, and its lock. A tombstone cannot name files of another backup.
+     *
+     * @param leftAlone receives the reason for each file that stays
+     */
+    public void collectDeleted(Manifest tombstone, Consumer<String> leftAlone) throws IOException {
+        BackupId id = tombstone.id();
+        boolean manifestWasUnreadable = tombstone.tables().isEmpty(); // Every backup has tables.
+        collect(
+                manifestWasUnreadable
+                        ? guessFiles(id, leftAlone)
+                        : tombstone.files().map(BackupFile::name).toList());
+        // Its writer may have died between the commit and the release of the lock.
+        collect(new StoredLocks(store, signer)
+                .readOrMalformed(id).stream().flatMap(StoredLock::files).toList());
+        store.delete(new BackupNames(id).lock());
+    }
+
+    /** Finds files whose names end like this backup's, except those that may belong to another backup. */
+    private List<ObjectName> guessFiles(BackupId id, Consumer<String> leftAlone) throws IOException {
+        List<ObjectName> guessed = new ArrayList<>();
+        store.forEach(object -> DataFileName.of(object.name())
+                .filter(file -> file.possibleIds().contains(id))
+                .ifPresent(file -> guessed.add(file.file())));
+        StoredManifests manifests = new StoredManifests(store, signer);
+        List<ObjectName> own = new ArrayList<>();
+        for (ObjectName file : guessed) {
+            if (manifests.mayBelongToOther(file, id)) {
+                leftAlone.accept("file " + file + " may be another backup's");
+            } else {
+                own.add(file);
+            }
+        }
+        return own;
+    }
+
+    /** Collects a file if every backup that can have written it is decided, and does not name it. Returns who may need it. */
+    public FileOwners.Owner collectIfOwnerless(DataFileName file, FileOwners owners) throws IOException {
+        FileOwners.Owner owner = owners.of(file.file(), file);
+        if (owner == FileOwners.Owner.NOBODY) {
+            collect(List.of(file.file()));
+        }
+        return owner;
+    }
+
+    private void collect(List<ObjectName> names) throws IOException {
+        for (ObjectName name : names) {
+            control.throwIfStopped();
+            Optional<StoredObject> file = store.stat(name);
+            if (file.isPresent()) {
+                store.delete(name);
+                files++;
+                bytes += file.get().bytes();
+                control.transferred(file.get().bytes());
+            }
+        }
+    }
+
+    /** Collects the unfinished writes of backups that are decided. */
+    public void collectUnfinished(FileOwners owners) throws IOException {
+        for (ObjectName name : store.unfinished()) {
+            if (owners.isDecided(name)) {
+                removeUnfinished(name);
+            }
+        }
+    }
+
+    /** Removes the unfinished writes of a file. Nobody may finish them any more. */
+    public void removeUnfinished(ObjectName name) throws IOException {
+        control.throwIfStopped();
+        unfinishedWrites += store.removeUnfinished(name.value(), false);
+    }
+
+    /** Returns the number of collected data files. */
+    public long files() {
+        return files;
+    }
+
+    /** Returns their total length. */
+    public long bytes() {
+        return bytes;
+    }
+
+    public int unfinishedWrites() {
+        return unfinishedWrites;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.names.RepositoryFile.BackupRecordName;
+import dev.outrigger.backup.internal.names.RepositoryFile.RecordName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The {@linkplain RecordName records} at a location. Nobody else removes one. Safe for use by many threads. */
+public final class Records {
+
+    private final ObjectStore store;
+
+    Records(ObjectStore store) {
+        this.store = store;
+    }
+
+    /** Lists the records of one kind whose names begin with a prefix, ascending by name. */
+    public <T extends RecordName> List<T> list(Class<T> kind, String prefix) throws IOException {
+        List<T> found = new ArrayList<>();
+        store.forEach(prefix, object -> parse(object, kind).ifPresent(found::add));
+        return found;
+    }
+
+    /** Lists the records of one kind that belong to some backups. */
+    public <T extends BackupRecordName> List<T> list(Class<T> kind, Set<BackupId> ids) throws IOException {
+        List<T> found = new ArrayList<>();
+        store.forEach(
+                ids.stream().map(BackupNames::recordPrefix).toList(),
+                object -> parse(object, kind)
+                        .filter(name -> ids.contains(name.id()))
+                        .ifPresent(found::add));
+        return found;
+    }
+
+    private static <T> Optional<T> parse(StoredObject object, Class<T> kind) {
+        return RepositoryFile.parse(object.name()).filter(kind::isInstance).map(kind::cast);
+    }
+
+    /** Reads the first bytes of a record, if it exists. */
+    public Optional<byte[]> read(RecordName name, int maxBytes) throws IOException {
+        return store.read(name.file(), maxBytes);
+    }
+
+    /** Writes a record, or replaces it. */
+    public void write(RecordName name, byte[] content) throws IOException {
+        store.replace(name.file(), content);
+    }
+
+    /** Removes records, if they exist, in the given order. */
+    public void remove(List<? extends RecordName> names) throws IOException {
+        for (RecordName name : names) {
+            store.delete(name.file());
+        }
+    }
+}
