@@ -10,7 +10,7 @@ import java.util.Optional;
  * Reads a tar compressed with zstd.
  *
  * <pre>
- *   in ─► compressed: count, hash, frames ─► zstd ─► raw: count ─► tar: headers, files
+ *   in ─► stored: count, hash ─► frames ─► zstd ─► raw: count ─► tar: headers, files
  * </pre>
  *
  * <p>Any failure is a {@link CorruptArchiveException}, unless the source stream itself has failed. Not thread-safe. Holds native memory
@@ -19,15 +19,15 @@ import java.util.Optional;
 final class ArchiveInput implements AutoCloseable {
 
     private final ArchiveSummary expected;
-    private final CompressedInput compressed;
+    private final HashedInput stored;
     private final ZstdInputStreamNoFinalizer zstd;
     private final RawInput raw;
     private final TarEntries entries;
 
     ArchiveInput(InputStream in, ArchiveSummary expected) throws IOException {
         this.expected = expected;
-        compressed = new CompressedInput(in, expected.bytes());
-        zstd = new ZstdInputStreamNoFinalizer(compressed, RecyclingBufferPool.INSTANCE);
+        stored = new HashedInput(in, expected.bytes());
+        zstd = new ZstdInputStreamNoFinalizer(new FramedInput(stored), RecyclingBufferPool.INSTANCE);
         raw = new RawInput(zstd, expected.rawBytes());
         entries = new TarEntries(raw);
     }
@@ -63,9 +63,9 @@ final class ArchiveInput implements AutoCloseable {
 
     /** Compares the lengths and the hash with the expected ones. Called at the end. */
     void verify() throws CorruptArchiveException {
-        require("archive bytes", compressed.bytes(), expected.bytes());
+        require("archive bytes", stored.bytes(), expected.bytes());
         require("archive raw bytes", raw.bytes(), expected.rawBytes());
-        require("archive sha256", compressed.sha256(), expected.sha256());
+        require("archive sha256", stored.sha256(), expected.sha256());
     }
 
     private static void require(String what, Object found, Object expected) throws CorruptArchiveException {
@@ -80,7 +80,7 @@ final class ArchiveInput implements AutoCloseable {
         } catch (CorruptArchiveException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            compressed.rethrowFailure();
+            stored.rethrowFailure();
             throw new CorruptArchiveException("archive: malformed or cut short (expected: a tar in zstd)", e);
         }
     }

@@ -30,7 +30,7 @@ final class ArchiveOutput implements AutoCloseable {
 
     private static final int MAX_BUFFER_BYTES = 128 << 10;
 
-    private final CompressedOutput compressed;
+    private final HashedOutput compressed;
     private final ZstdOutputStreamNoFinalizer zstd;
 
     /** Collects the small parts of the tar, because each call into the compressor is expensive. Large parts are not copied. */
@@ -41,7 +41,7 @@ final class ArchiveOutput implements AutoCloseable {
 
     /** @param tarBytes the estimated length of the tar, for the size of the buffers */
     ArchiveOutput(OutputStream out, Compression compression, long tarBytes) throws IOException {
-        compressed = new CompressedOutput(out);
+        compressed = new HashedOutput(out);
         zstd = new ZstdOutputStreamNoFinalizer(compressed, RecyclingBufferPool.INSTANCE);
         try {
             zstd.setLevel(compression.level()).setChecksum(true);

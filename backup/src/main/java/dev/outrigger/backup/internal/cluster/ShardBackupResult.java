@@ -1,11 +1,9 @@
 package dev.outrigger.backup.internal.cluster;
 
-import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableDescription;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
@@ -50,17 +48,11 @@ public record ShardBackupResult(
     }
 
     private static void write(JsonWriter json, WrittenShard shard) {
-        ManifestShard entry = shard.entry();
+
         Optional<ShardDescription.Range> range = shard.description().range();
-        json.field("id", entry.id());
-        entry.name().ifPresent(name -> json.field("name", name));
-        json.field("file", entry.file().name().value())
-                .field("bytes", entry.file().bytes())
-                .field("sha256", entry.file().sha256().hex())
-                .field("raw_bytes", entry.rawBytes())
-                .field("entries", entry.entries())
-                .field("node", entry.node())
-                .field("version", shard.stored().version())
+        shard.entry().write(json);
+        // Not as in an archive: members of earlier releases need a number also if it is unknown.
+        json.field("version", shard.stored().version())
                 .field("range_start", range.map(ShardDescription.Range::start).orElse(null))
                 .field("range_end", range.map(ShardDescription.Range::end).orElse(null))
                 .field("applied_index", shard.description().appliedIndex())
@@ -99,32 +91,11 @@ public record ShardBackupResult(
     }
 
     private static WrittenShard shard(JsonObject json, ShardBackupRequest request) {
-        int id = Math.toIntExact(json.longValue("id"));
-        ObjectName name = json.optionalString("file")
-                .map(request.names()::withSuffixOf)
-                .orElse(request.names())
-                .shard(request.table(), id);
-        Optional<String> shardName = json.optionalString("name");
-        long bytes = json.longValue("bytes");
-        Optional<ShardDescription.Range> range = json.has("range_start")
-                ? Optional.of(new ShardDescription.Range(json.string("range_start"), json.string("range_end")))
-                : Optional.empty();
+        ManifestShard entry = ManifestShard.read(json, request.names(), request.table());
         return new WrittenShard(
-                new ManifestShard(
-                        id,
-                        shardName,
-                        new BackupFile(name, bytes, new Sha256(json.string("sha256"))),
-                        json.longValue("raw_bytes"),
-                        json.longValue("entries"),
-                        json.string("node")),
-                new ShardDescription(
-                        id,
-                        shardName,
-                        range,
-                        json.longValue("applied_index"),
-                        json.longValue("term"),
-                        json.optionalString("fingerprint")),
-                new StoredObject(name, bytes, json.string("version")),
+                entry,
+                ArchiveHeader.read(json, entry.id()),
+                new StoredObject(entry.file().name(), entry.file().bytes(), json.string("version")),
                 json.optionalString("snapshot_at").map(Instant::parse));
     }
 

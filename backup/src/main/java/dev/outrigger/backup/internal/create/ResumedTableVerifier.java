@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.StoredObject;
@@ -70,7 +71,7 @@ final class ResumedTableVerifier {
 
     private Optional<StoredObject> findIntact(BackupFile file) throws IOException {
         Optional<StoredObject> stored = repository.stat(file.name());
-        if (stored.isEmpty() || stored.get().bytes() != file.bytes() || !matchesHash(file)) {
+        if (file.findDamage(stored).isPresent() || !matchesHash(file)) {
             LOG.warn("Backup {}: file {} is damaged", backup, file.name());
             return Optional.empty();
         }
@@ -85,13 +86,15 @@ final class ResumedTableVerifier {
         }
         try (InputStream in = found.get()) {
             MessageDigest hash = Digests.sha256();
+            long bytes = 0;
             byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, file.bytes() + 1)];
             for (int n = in.readNBytes(chunk, 0, chunk.length); n > 0; n = in.readNBytes(chunk, 0, chunk.length)) {
                 transferControl.acquire(n);
                 hash.update(chunk, 0, n);
+                bytes += n;
                 transferControl.reportTransferred(n);
             }
-            return Digests.hex(hash).equals(file.sha256().hex());
+            return file.matches(bytes, new Sha256(Digests.hex(hash)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -6,11 +6,8 @@ import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
@@ -100,7 +97,7 @@ public final class ShardBackup {
                         + " bytes at the location (expected: " + summary.bytes() + ", which were written)");
             }
             control.shardDone();
-            return entry(header.shard(), name, summary);
+            return ManifestShard.of(header.shard(), name, summary, context.nodeId());
         }
     }
 
@@ -123,15 +120,5 @@ public final class ShardBackup {
         } finally {
             compressing.release();
         }
-    }
-
-    private ManifestShard entry(ShardDescription shard, ObjectName name, ArchiveSummary summary) {
-        return new ManifestShard(
-                shard.id(),
-                shard.name(),
-                new BackupFile(name, summary.bytes(), new Sha256(summary.sha256())),
-                summary.rawBytes(),
-                summary.entries(),
-                context.nodeId());
     }
 }

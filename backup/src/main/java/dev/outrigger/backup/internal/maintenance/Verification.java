@@ -145,15 +145,9 @@ public final class Verification {
 
     private Optional<DamagedFile> checkSize(BackupFile file) throws IOException {
         Optional<StoredObject> found = repository.stat(file.name());
-        if (found.isEmpty()) {
-            return Optional.of(DamagedFile.missing(file.name()));
-        }
-        long bytes = found.get().bytes();
-        return bytes == file.bytes()
-                ? Optional.empty()
-                : Optional.of(DamagedFile.corrupt(
-                        file.name(),
-                        "file: " + file.name() + " has " + bytes + " bytes (expected: " + file.bytes() + ")"));
+        return file.findDamage(found)
+                .map(reason ->
+                        found.isEmpty() ? DamagedFile.missing(file.name()) : DamagedFile.corrupt(file.name(), reason));
     }
 
     /** Returns a file that is missing or corrupt. */

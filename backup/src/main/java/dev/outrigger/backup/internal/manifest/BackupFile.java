@@ -1,6 +1,10 @@
 package dev.outrigger.backup.internal.manifest;
 
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
+import java.util.Optional;
 
 /**
  * A file of a backup, as its manifest lists it.
@@ -16,5 +20,33 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256) {
         if (bytes < 0) {
             throw new IllegalArgumentException("bytes of " + name + ": " + bytes + " (expected: >= 0)");
         }
+    }
+
+    /** Returns the reason for a file that does not exist. */
+    public static String missing(ObjectName name) {
+        return "file: " + name + " is missing";
+    }
+
+    /** Tells why what is at the location cannot be this file, without reading it; empty if it has the right length. */
+    public Optional<String> findDamage(Optional<StoredObject> found) {
+        if (found.isEmpty()) {
+            return Optional.of(missing(name));
+        }
+        return found.filter(stored -> stored.bytes() != bytes)
+                .map(stored -> "file: " + name + " has " + stored.bytes() + " bytes (expected: " + bytes + ")");
+    }
+
+    /** Tells whether what was read is the content of this file. */
+    public boolean matches(long readBytes, Sha256 readHash) {
+        return readBytes == bytes && readHash.equals(sha256);
+    }
+
+    void write(JsonWriter json) {
+        json.field("file", name.value()).field("bytes", bytes).field("sha256", sha256.hex());
+    }
+
+    /** @param name that the file must have: a document is never trusted for it */
+    static BackupFile read(JsonObject json, ObjectName name) {
+        return new BackupFile(name, json.longValue("bytes"), new Sha256(json.string("sha256")));
     }
 }

@@ -1,5 +1,12 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.archive.ArchiveSummary;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
 import dev.outrigger.shard.internal.ShardNames;
 import java.util.Optional;
 
@@ -27,5 +34,40 @@ public record ManifestShard(int id, Optional<String> name, BackupFile file, long
     /** Returns the shard as messages name it: {@code 7}, or {@code 7 (orders-3)}. */
     public String describe() {
         return ShardNames.describe(id, name.orElse(ShardNames.NONE));
+    }
+
+    /** Returns the entry of a shard that was just written. */
+    public static ManifestShard of(ShardDescription shard, ObjectName name, ArchiveSummary archive, String node) {
+        BackupFile file = new BackupFile(name, archive.bytes(), new Sha256(archive.sha256()));
+        return new ManifestShard(shard.id(), shard.name(), file, archive.rawBytes(), archive.entries(), node);
+    }
+
+    /** Returns what a reader must find in the archive. */
+    public ArchiveSummary summary() {
+        return new ArchiveSummary(file.bytes(), file.sha256().hex(), rawBytes, entries);
+    }
+
+    /** Writes the fields, for a manifest, a lock or the result of a member. */
+    public void write(JsonWriter json) {
+        json.field("id", id);
+        name.ifPresent(text -> json.field("name", text));
+        file.write(json);
+        json.field("raw_bytes", rawBytes).field("entries", entries).field("node", node);
+    }
+
+    /** Reads what {@link #write} has written. Takes only the suffix from the name of the file, so it is always one of this backup and shard. */
+    public static ManifestShard read(JsonObject json, BackupNames names, TableName table) {
+        int id = Math.toIntExact(json.longValue("id"));
+        ObjectName file = json.optionalString("file")
+                .map(names::withSuffixOf)
+                .orElse(names)
+                .shard(table, id);
+        return new ManifestShard(
+                id,
+                json.optionalString("name"),
+                BackupFile.read(json, file),
+                json.longValue("raw_bytes"),
+                json.longValue("entries"),
+                json.string("node"));
     }
 }

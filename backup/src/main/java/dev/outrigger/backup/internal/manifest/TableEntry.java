@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.manifest;
 
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.time.Instant;
@@ -22,43 +21,24 @@ final class TableEntry {
                 .field("error", table.error().orElse(null))
                 .field("shard_count", table.shards().size());
         table.snapshotAt().ifPresent(time -> json.field("snapshot_at", time));
-        json.optionalObject("metadata", table.metadata(), TableEntry::write)
-                .objects("shards", table.shards(), TableEntry::write);
-    }
-
-    private static void write(JsonWriter json, ManifestShard shard) {
-        json.field("id", shard.id());
-        shard.name().ifPresent(name -> json.field("name", name));
-        write(json, shard.file());
-        json.field("raw_bytes", shard.rawBytes())
-                .field("entries", shard.entries())
-                .field("node", shard.node());
-    }
-
-    private static void write(JsonWriter json, BackupFile file) {
-        json.field("file", file.name().value())
-                .field("bytes", file.bytes())
-                .field("sha256", file.sha256().hex());
+        json.optionalObject("metadata", table.metadata(), (fields, file) -> file.write(fields))
+                .objects("shards", table.shards(), (fields, shard) -> shard.write(fields));
     }
 
     static ManifestTable read(JsonObject json, BackupNames names) throws BadManifestException {
         TableName name = new TableName(json.string("name"));
         List<ManifestShard> shards = new ArrayList<>();
         for (JsonObject shard : objects(json, "shards")) {
-            int id = Math.toIntExact(shard.longValue("id"));
-            shards.add(new ManifestShard(
-                    id,
-                    shard.optionalString("name"),
-                    file(shard, names.withSuffixOf(shard.string("file")).shard(name, id)),
-                    shard.longValue("raw_bytes"),
-                    shard.longValue("entries"),
-                    shard.string("node")));
+            ManifestShard entry = ManifestShard.read(shard, names, name);
+            requireName(shard, entry.file());
+            shards.add(entry);
         }
         Optional<JsonObject> metadata = json.optionalObject("metadata");
         Optional<BackupFile> file = Optional.empty();
         if (metadata.isPresent()) {
             BackupNames named = names.withSuffixOf(metadata.get().string("file"));
-            file = Optional.of(file(metadata.get(), named.metadata(name)));
+            file = Optional.of(BackupFile.read(metadata.get(), named.metadata(name)));
+            requireName(metadata.get(), file.get());
         }
         ManifestTable table = new ManifestTable(
                 name,
@@ -79,10 +59,10 @@ final class TableEntry {
                 .orElseThrow(() -> new IllegalArgumentException(name + ": missing (expected: an array of objects)"));
     }
 
-    private static BackupFile file(JsonObject json, ObjectName expected) throws BadManifestException {
-        if (!json.string("file").equals(expected.value())) {
-            throw new BadManifestException("file: not what this backup's would be called (expected: " + expected + ")");
+    private static void requireName(JsonObject json, BackupFile file) throws BadManifestException {
+        if (!json.string("file").equals(file.name().value())) {
+            throw new BadManifestException(
+                    "file: not what this backup's would be called (expected: " + file.name() + ")");
         }
-        return new BackupFile(expected, json.longValue("bytes"), new Sha256(json.string("sha256")));
     }
 }

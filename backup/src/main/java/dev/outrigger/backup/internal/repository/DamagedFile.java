@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
@@ -17,7 +18,7 @@ import java.util.Optional;
 public record DamagedFile(ObjectName file, Optional<String> shardName, FileState state, String reason) {
 
     public static DamagedFile missing(ObjectName file) {
-        return new DamagedFile(file, Optional.empty(), FileState.MISSING, "file: " + file + " is missing");
+        return new DamagedFile(file, Optional.empty(), FileState.MISSING, BackupFile.missing(file));
     }
 
     public static DamagedFile corrupt(ObjectName file, String reason) {

@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.archive.ArchiveHeader;
-import dev.outrigger.backup.internal.archive.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.ShardArchiveReader;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.spi.TableName;
@@ -43,13 +43,11 @@ public final class ShardDownload {
      */
     public void fetch(TableName table, ManifestShard shard, ArchiveDestination destination)
             throws IOException, InterruptedException, BadManifestException {
-        ArchiveSummary expected = new ArchiveSummary(
-                shard.file().bytes(), shard.file().sha256().hex(), shard.rawBytes(), shard.entries());
+
         ObjectName name = shard.file().name();
-        try (InputStream in = repository
-                .read(shard.file())
-                .orElseThrow(() -> new BadManifestException("file: " + name + " is missing"))) {
-            ArchiveHeader header = ShardArchiveReader.read(in, expected, destination, transferControl);
+        try (InputStream in =
+                repository.read(shard.file()).orElseThrow(() -> new BadManifestException(BackupFile.missing(name)))) {
+            ArchiveHeader header = ShardArchiveReader.read(in, shard.summary(), destination, transferControl);
             if (header.shard().id() != shard.id() || !header.table().equals(table)) {
                 throw new BadManifestException("file: " + name + " holds another shard");
             }

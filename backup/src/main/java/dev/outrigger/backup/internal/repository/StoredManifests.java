@@ -156,8 +156,8 @@ public final class StoredManifests {
         BackupFile file = table.metadata()
                 .orElseThrow(() -> new BadManifestException("table " + table.name() + " is not in the backup"));
         byte[] document = store.read(file.name(), TableMetadata.MAX_BYTES + 1)
-                .orElseThrow(() -> new BadManifestException("file: " + file.name() + " is missing"));
-        if (document.length != file.bytes() || !Sha256.of(document).equals(file.sha256())) {
+                .orElseThrow(() -> new BadManifestException(BackupFile.missing(file.name())));
+        if (!file.matches(document.length, Sha256.of(document))) {
             throw new BadManifestException("file: " + file.name() + " is not the one that the manifest vouches for");
         }
         TableMetadata metadata = TableMetadata.decode(document, table.name());

@@ -231,17 +231,9 @@ public final class RestorePlanner {
         List<Optional<StoredObject>> stored =
                 repository.stat(files.stream().map(BackupFile::name).toList(), context.parallelShards());
         for (int i = 0; i < files.size(); i++) {
-            BackupFile file = files.get(i);
-            Optional<StoredObject> found = stored.get(i);
-            if (found.isEmpty()) {
-                throw damaged(request, file, "file: " + file.name() + " is missing");
-            }
-            if (found.get().bytes() != file.bytes()) {
-                throw damaged(
-                        request,
-                        file,
-                        "file: " + file.name() + " has " + found.get().bytes() + " bytes (expected: " + file.bytes()
-                                + ")");
+            Optional<String> damage = files.get(i).findDamage(stored.get(i));
+            if (damage.isPresent()) {
+                throw damaged(request, files.get(i), damage.get());
             }
         }
     }

@@ -46,8 +46,8 @@ class ArchitectureTest {
     /** Each package below {@code dev.outrigger}, and the packages that may use it. A commit that adds a user gives the reason. */
     private static final String USERS = """
             accesslog: netty netty.internal.server ops.admin
-            backup.internal.archive: backup backup.internal.context backup.internal.create backup.internal.maintenance \
-                backup.internal.manifest backup.internal.repository backup.internal.restore
+            backup.internal.archive: backup backup.internal.cluster backup.internal.context backup.internal.create \
+                backup.internal.maintenance backup.internal.manifest backup.internal.repository backup.internal.restore
             backup.internal.cluster: backup
             backup.internal.context: backup backup.internal.cluster backup.internal.create backup.internal.jobs backup.internal.maintenance \
                 backup.internal.repository backup.internal.restore

@@ -6,20 +6,19 @@ import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts, hashes and checks the bytes of an archive while they are read. Records a failure of the source, so that a network error is not
+ * Counts and hashes the stored bytes of an archive while they are read. Records a failure of the source, so that a network error is not
  * reported as a corrupt archive. Not thread-safe.
  */
-final class CompressedInput extends InputStream {
+final class HashedInput extends InputStream {
 
     private final InputStream in;
     private final long maxBytes;
     private final MessageDigest sha256 = Digests.sha256();
-    private final ZstdFrames frames = new ZstdFrames();
 
     private long bytes;
     private @Nullable Exception failure;
 
-    CompressedInput(InputStream in, long maxBytes) {
+    HashedInput(InputStream in, long maxBytes) {
         this.in = in;
         this.maxBytes = maxBytes;
     }
@@ -33,9 +32,6 @@ final class CompressedInput extends InputStream {
                 throw new CorruptArchiveException("archive: more bytes (expected: " + maxBytes + ")");
             }
             sha256.update(buffer, offset, got);
-            frames.accept(buffer, offset, got);
-        } else if (got < 0) {
-            frames.end();
         }
         return got;
     }

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.security.MessageDigest;
 
 /** Counts and hashes the bytes of an archive while they are written. Not thread-safe. */
-final class CompressedOutput extends OutputStream {
+final class HashedOutput extends OutputStream {
 
     private final OutputStream out;
     private final MessageDigest sha256 = Digests.sha256();
@@ -13,7 +13,7 @@ final class CompressedOutput extends OutputStream {
     private long bytes;
     private boolean aborted;
 
-    CompressedOutput(OutputStream out) {
+    HashedOutput(OutputStream out) {
         this.out = out;
     }
 
