@@ -160,8 +160,8 @@ public final class Backups implements Extension, AutoCloseable {
                 legacyDamage::store,
                 settings.nodeId,
                 settings.unconditionalAllowed);
-        RestoreContext restoreContext = JobContexts.restore(
-                settings, jobStores, new DamageReporter(backupContext, storeAccess, metrics.damage()));
+        RestoreContext restoreContext =
+                JobContexts.restore(settings, jobStores, new DamageReporter(backupContext, storeAccess, metrics));
         RestoreProtection protection = new RestoreProtection(backupContext, storeAccess);
         this.cluster = settings.membership()
                 .map(cluster -> new ClusterBackups(
@@ -175,7 +175,13 @@ public final class Backups implements Extension, AutoCloseable {
                 queue,
                 () -> cluster.isPresent() ? cluster.get().tables() : settings.source.tables());
         this.restores = new RestoreService(
-                restoreContext, storeAccess, protection, queue, restoreGate, cluster.map(ClusterBackups::restores));
+                restoreContext,
+                storeAccess,
+                protection,
+                queue,
+                restoreGate,
+                metrics,
+                cluster.map(ClusterBackups::restores));
         this.maintenance = new MaintenanceService(
                 backupContext,
                 policies,
@@ -186,7 +192,7 @@ public final class Backups implements Extension, AutoCloseable {
                 new RehearsalSpace(
                         restoreContext, cluster.map(ClusterBackups::ledShards).orElse((table, shard) -> true)));
         scheduler.connect(queue, backups);
-        metrics.readHistory(queue);
+        metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         legacyDamage.readHistory(queue);
         restores.closeGate();
     }
@@ -202,8 +208,7 @@ public final class Backups implements Extension, AutoCloseable {
             BackupContext backupContext,
             RestoreContext restoreContext) {
         TaskOptions defaults = settings.taskOptions;
-        VerifyTask verify =
-                new VerifyTask(backupContext, storeAccess, metrics.damage(), followUp(scheduler::scheduleRepair));
+        VerifyTask verify = new VerifyTask(backupContext, storeAccess, metrics, followUp(scheduler::scheduleRepair));
         int hostWorkers = settings.hostTasks.values().stream()
                 .mapToInt(task -> task.options().concurrency())
                 .sum();
@@ -293,7 +298,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .check(LatestBackups.CHECK, LatestBackups.OPTIONS, latest::check)
                 .routes(this::routes)
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
-                .prefixedMetrics(sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest))
+                .prefixedMetrics(sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest::metric))
                 .statusLine("backup", () -> metrics.lastBackup(latest.describeFailures()))
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())

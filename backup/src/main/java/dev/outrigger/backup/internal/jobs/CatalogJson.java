@@ -2,11 +2,11 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.maintenance.BackupEntry;
 import dev.outrigger.backup.internal.maintenance.BackupPage;
+import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.maintenance.EntryStatus;
 import dev.outrigger.backup.internal.maintenance.GcResult;
 import dev.outrigger.backup.internal.maintenance.RetentionRule;
-import dev.outrigger.backup.internal.maintenance.ScrubResult;
-import dev.outrigger.backup.internal.maintenance.VerifiedBackup;
+import dev.outrigger.backup.internal.maintenance.Scrub;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
@@ -127,12 +127,12 @@ final class CatalogJson {
         });
     }
 
-    static void write(JsonWriter json, VerifiedBackup verified) {
+    static void write(JsonWriter json, BackupVerifier.Verified verified) {
         verified.result().write(json, MAX_FINDINGS);
         json.field("stored", verified.stored());
     }
 
-    static void write(JsonWriter json, ScrubResult result) {
+    static void write(JsonWriter json, Scrub.Result result) {
         int maxFindings = MAX_FINDINGS / Math.max(1, Math.min(result.damaged().size(), MAX_FINDINGS));
         json.field("backups", result.backups())
                 .field("fine", result.fine())

@@ -19,9 +19,9 @@ public final class DamageReporter implements DamageListener {
 
     private final BackupContext context;
     private final StoreAccess storeAccess;
-    private final DamageMetrics metrics;
+    private final BackupMetrics metrics;
 
-    public DamageReporter(BackupContext context, StoreAccess storeAccess, DamageMetrics metrics) {
+    public DamageReporter(BackupContext context, StoreAccess storeAccess, BackupMetrics metrics) {
         this.context = context;
         this.storeAccess = storeAccess;
         this.metrics = metrics;
@@ -33,7 +33,7 @@ public final class DamageReporter implements DamageListener {
         try (BackupRepository repository = storeAccess.open(location)) {
             new BackupVerifier(context, repository, JobControl.NONE)
                     .recordDamage(backup, file.name(), reason)
-                    .ifPresent(result -> metrics.recordFound(location, result));
+                    .ifPresent(result -> metrics.at(location).recordDamage(result));
         } catch (IOException | RejectedRequestException | RuntimeException e) {
             LOG.warn("Backup {}: file {} is damaged, which could not be stored: {}", backup, file.name(), reason, e);
         }

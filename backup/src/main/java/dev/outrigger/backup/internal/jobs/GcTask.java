@@ -85,7 +85,7 @@ public final class GcTask extends MaintenanceTask {
         if (!request.dryRun()) {
             storeAccess.probe(repository);
             Duration longestRestore = new MarkerCleanup(backupContext, repository, hasRestoreEnded, control).run();
-            metrics.recordLongestRestore(request.location(), longestRestore);
+            metrics.at(request.location()).recordLongestRestore(longestRestore);
         }
         boolean ownIsEnough = request.afterBackup() && !isCollectionDue(request.location());
         // Until this job has ended, the next one is a whole collection: it removes what this one leaves if the store
@@ -101,10 +101,10 @@ public final class GcTask extends MaintenanceTask {
         if (ownIsEnough && lastCollection != null) {
             lastCollections.put(request.location(), lastCollection);
         }
-        metrics.damage()
-                .recordAll(request.location(), repository.verifications().damaged());
+        metrics.at(request.location())
+                .recordAllVerified(repository.verifications().damaged());
         CompletedRehearsal.read(repository, backupContext.writer())
-                .ifPresent(proven -> metrics.rehearsals().record(request.location(), proven));
+                .ifPresent(proven -> metrics.at(request.location()).recordRehearsal(proven));
         return TaskResult.of(json -> {
             CatalogJson.write(json, collected);
             CatalogJson.writeExpired(json, expired, rule);
@@ -123,7 +123,7 @@ public final class GcTask extends MaintenanceTask {
             BackupRepository repository,
             TaskControl control)
             throws IOException {
-        metrics.recordBackups(location, backupContext.writer(), expiration.remaining());
+        metrics.at(location).recordBackups(backupContext.writer(), expiration.remaining());
         return new BackupDeletion(backupContext, repository).finish(expired, control);
     }
 
@@ -133,9 +133,9 @@ public final class GcTask extends MaintenanceTask {
         long begin = nanoTime.getAsLong();
         GarbageCollection collection = new GarbageCollection(backupContext, repository, cache, jobs, control);
         GcResult collected = collection.run(request.backup(), expired);
-        metrics.recordBackups(request.location(), collection.totals());
-        metrics.recordGc(request.location(), request.dryRun() ? 0 : collected.abortedUploads(), collected.orphans());
+        metrics.at(request.location()).recordCollection(collection.totals(), collected.orphans());
         if (!request.dryRun()) {
+            metrics.recordAbortedUploads(collected.abortedUploads());
             lastCollections.put(request.location(), begin);
         }
         return collected;
@@ -147,7 +147,7 @@ public final class GcTask extends MaintenanceTask {
         BackupDeletion deletion = new BackupDeletion(backupContext, repository);
         GcResult removed = request.dryRun() ? deletion.dryRun(id, control) : deletion.finish(id, control);
         if (!request.dryRun()) {
-            metrics.damage().remove(request.location(), id);
+            metrics.at(request.location()).recordDeleted(id);
         }
         return TaskResult.of(json -> CatalogJson.write(json, removed));
     }

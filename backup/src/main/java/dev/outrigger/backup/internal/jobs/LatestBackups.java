@@ -180,7 +180,7 @@ public final class LatestBackups {
                 .orElse(HealthResult.healthy());
     }
 
-    MetricFamily metric(String name) {
+    public MetricFamily metric(String name) {
         return MetricFamily.ofEach(
                 MetricType.GAUGE,
                 name,

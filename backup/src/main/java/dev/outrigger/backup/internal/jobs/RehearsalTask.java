@@ -7,13 +7,12 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.maintenance.BackupCatalog;
 import dev.outrigger.backup.internal.maintenance.BackupVerifier;
+import dev.outrigger.backup.internal.maintenance.WriterBackups;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -105,8 +104,9 @@ public final class RehearsalTask extends MaintenanceTask {
     @Override
     TaskResult run(MaintenanceRequest request, BackupRepository repository, TaskControl control)
             throws IOException, RejectedRequestException {
-        Optional<BackupId> id =
-                request.backup().isPresent() ? request.backup() : BackupCatalog.newestGood(backupContext, repository);
+        Optional<BackupId> id = request.backup().isPresent()
+                ? request.backup()
+                : new WriterBackups(backupContext, repository, backupContext.writer()).newestGood();
         if (id.isEmpty()) {
             control.log("there is no good backup to prove");
             return TaskResult.none();
@@ -148,7 +148,7 @@ public final class RehearsalTask extends MaintenanceTask {
     }
 
     private void recordFailure(BackupId id, Exception e) {
-        metrics.rehearsals().recordFailure();
+        metrics.recordFailedRehearsal();
         LOG.warn("Backup {} could not be proven. The node and its tables are not affected: {}", id, e.getMessage());
     }
 
@@ -187,8 +187,8 @@ public final class RehearsalTask extends MaintenanceTask {
         if (verifier.recordRestore(backup, earlier)) {
             write(proven, repository);
         }
-        metrics.rehearsals().record(location, proven);
-        control.recordRate(storeAccess.readRates(), location, true);
+        metrics.at(location).recordRehearsal(proven);
+        control.recordRate(metrics.at(location), true);
         return result(backup, BY_RESTORE, compared);
     }
 
@@ -234,8 +234,7 @@ public final class RehearsalTask extends MaintenanceTask {
 
     /** Returns the complete tables. A host that cannot open them should find out with little data. */
     private static List<ManifestTable> smallestFirst(Manifest backup) {
-        return backup.tables().stream()
-                .filter(table -> table.status() == TableStatus.COMPLETED)
+        return backup.completedTables().stream()
                 .sorted(Comparator.comparingLong(ManifestTable::rawBytes))
                 .toList();
     }
@@ -243,7 +242,7 @@ public final class RehearsalTask extends MaintenanceTask {
     private TaskResult read(Location location, Manifest backup, BackupVerifier verifier)
             throws IOException, RejectedRequestException {
         VerificationResult result = verifier.verify(backup.id()).result();
-        metrics.damage().record(location, result);
+        metrics.at(location).recordVerified(result);
         if (!result.isFine()) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,

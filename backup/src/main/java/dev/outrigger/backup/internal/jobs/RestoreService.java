@@ -42,6 +42,7 @@ public final class RestoreService {
     private final RestoreProtection protection;
     private final TaskQueue queue;
     private final RestoreGate restoreGate;
+    private final BackupMetrics metrics;
     private final Optional<Coordinator> coordinator;
 
     /** Restores whose plan is not stored yet. */
@@ -54,10 +55,12 @@ public final class RestoreService {
             RestoreProtection protection,
             TaskQueue queue,
             RestoreGate restoreGate,
+            BackupMetrics metrics,
             Optional<Coordinator> coordinator) {
         this.protection = protection;
         this.coordinator = coordinator;
         this.restoreGate = restoreGate;
+        this.metrics = metrics;
         this.context = context;
         this.plans = new RestorePlans(context.plans());
         this.storeAccess = storeAccess;
@@ -123,7 +126,7 @@ public final class RestoreService {
 
     /** Estimates how long a restore takes, from what this process has read at its location; empty if that was nothing comparable. */
     Optional<Duration> estimate(RestoreRequest request, RestorePreview preview) {
-        return storeAccess.readRates().estimate(request.location(), preview.restoredBytes());
+        return metrics.at(request.location()).estimateRestore(preview.restoredBytes());
     }
 
     private static RestoreId newId() {

@@ -131,7 +131,7 @@ public final class RestoreTask implements TaskHandler {
                     control);
             List<RestoredTable> tables = restoreTables(plan.restore(), control, job);
             if (status(tables).equals("completed")) {
-                control.recordRate(storeAccess.readRates(), Location.parse(plan.location()), true);
+                control.recordRate(metrics.at(Location.parse(plan.location())), true);
             }
             return ended(context, plan, tables);
         } catch (JobStoppedException e) {

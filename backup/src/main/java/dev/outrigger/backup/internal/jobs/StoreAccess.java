@@ -35,8 +35,6 @@ public final class StoreAccess implements BackupRepository.Opener {
     /** One lock for each location, so that this node does not probe a location twice at the same time. */
     private final Map<Location, Object> probeLocks = new ConcurrentHashMap<>();
 
-    private final ReadRates readRates = new ReadRates();
-
     /**
      * @param whenOpened receives each repository before its user does; must not throw
      * @param unconditionalAllowed whether stores without conditional writes are accepted
@@ -99,11 +97,6 @@ public final class StoreAccess implements BackupRepository.Opener {
     @Override
     public BackupRepository open(String location) throws IOException, RejectedRequestException {
         return open(parseLocation(location));
-    }
-
-    /** Returns how fast this process has read from the stores. */
-    public ReadRates readRates() {
-        return readRates;
     }
 
     /**

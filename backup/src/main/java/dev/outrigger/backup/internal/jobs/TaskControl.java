@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import dev.outrigger.backup.internal.restore.UnknownTableStateException;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.TaskCanceledException;
 import dev.outrigger.task.TaskContext;
@@ -123,12 +122,12 @@ public final class TaskControl implements JobControl {
     }
 
     /** Records how fast this attempt has read a backup. Called when it has succeeded. */
-    void recordRate(ReadRates rates, Location location, boolean isRestore) {
+    void recordRate(LocationSummary location, boolean isRestore) {
         long bytes;
         synchronized (progress) {
             bytes = progress.transferredBytes();
         }
-        rates.record(location, bytes, Duration.ofNanos(System.nanoTime() - startedAt), isRestore);
+        location.recordRead(bytes, Duration.ofNanos(System.nanoTime() - startedAt), isRestore);
     }
 
     /** Tells whether the job was canceled. */

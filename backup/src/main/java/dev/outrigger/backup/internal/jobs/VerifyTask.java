@@ -4,8 +4,6 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.maintenance.Scrub;
-import dev.outrigger.backup.internal.maintenance.ScrubResult;
-import dev.outrigger.backup.internal.maintenance.VerifiedBackup;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
@@ -23,12 +21,12 @@ public final class VerifyTask extends MaintenanceTask {
     /** The type of the tasks that verify all backups. */
     public static final String TYPE_OF_ALL = "scrub";
 
-    private final DamageMetrics metrics;
+    private final BackupMetrics metrics;
     private final Consumer<Location> damageListener;
 
     /** @param damaged called once after the verification of all backups if there is new damage */
     public VerifyTask(
-            BackupContext context, StoreAccess storeAccess, DamageMetrics metrics, Consumer<Location> damaged) {
+            BackupContext context, StoreAccess storeAccess, BackupMetrics metrics, Consumer<Location> damaged) {
         super(context, storeAccess);
         this.metrics = metrics;
         this.damageListener = damaged;
@@ -40,7 +38,7 @@ public final class VerifyTask extends MaintenanceTask {
         TaskResult result = request.backup().isPresent()
                 ? verify(request.backup().get(), request.location(), repository, control)
                 : verifyAll(request.location(), repository, control);
-        control.recordRate(storeAccess.readRates(), request.location(), false);
+        control.recordRate(metrics.at(request.location()), false);
         return result;
     }
 
@@ -48,23 +46,23 @@ public final class VerifyTask extends MaintenanceTask {
             throws IOException, RejectedRequestException {
         BackupVerifier verifier = new BackupVerifier(backupContext, repository, control);
         verifier.announceTotal(List.of(backup));
-        VerifiedBackup verified = verifier.verify(backup);
-        metrics.record(location, verified.result());
+        BackupVerifier.Verified verified = verifier.verify(backup);
+        metrics.at(location).recordVerified(verified.result());
         return TaskResult.of(json -> CatalogJson.write(json, verified));
     }
 
     private TaskResult verifyAll(Location location, BackupRepository repository, TaskControl control)
             throws IOException {
-        List<VerifiedBackup> verified = new ArrayList<>();
+        List<BackupVerifier.Verified> verified = new ArrayList<>();
         try {
-            ScrubResult result = new Scrub(backupContext, repository, verified::add, control).run();
-            metrics.recordAll(location, result.damaged()); // Forgets the backups that other nodes have deleted.
+            Scrub.Result result = new Scrub(backupContext, repository, verified::add, control).run();
+            metrics.at(location).recordAllVerified(result.damaged());
             return TaskResult.of(json -> CatalogJson.write(json, result));
         } finally {
             // Also after a failure of the store: the next attempt finds the stored results, so this damage is not new
             // to it.
-            verified.forEach(backup -> metrics.record(location, backup.result()));
-            if (verified.stream().anyMatch(VerifiedBackup::newDamage)) {
+            verified.forEach(backup -> metrics.at(location).recordVerified(backup.result()));
+            if (verified.stream().anyMatch(BackupVerifier.Verified::newDamage)) {
                 damageListener.accept(location);
             }
         }

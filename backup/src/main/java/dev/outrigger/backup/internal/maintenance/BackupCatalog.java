@@ -4,16 +4,12 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.VerificationRecords;
-import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,12 +67,11 @@ public final class BackupCatalog {
             throw new RejectedRequestException(
                     Reason.MALFORMED, "limit: " + limit + " (expected: 1 to " + MAX_LIMIT + ")");
         }
-        Set<BackupId> own = repository.index().entries(context.writer()).stream()
-                .map(IndexEntry::id)
-                .collect(Collectors.toSet());
+        List<IndexEntry> index = repository.index().entries(context.writer());
+        Set<BackupId> own = index.stream().map(IndexEntry::id).collect(Collectors.toSet());
         CatalogScan scan = new CatalogScan(repository, cache, own, after, limit);
         scan.run();
-        Map<BackupId, String> retention = retention(scan.ownEntries());
+        Map<BackupId, String> retention = retention(index, scan.ownEntries());
         List<BackupEntry> page = scan.page().stream()
                 .map(CatalogScan.Found::entry)
                 .map(entry -> entry.withRetention(Optional.ofNullable(retention.get(entry.id()))))
@@ -99,40 +94,21 @@ public final class BackupCatalog {
     }
 
     /** Tells people when a rule may delete the backups of this node's writer. */
-    private Map<BackupId, String> retention(List<BackupEntry> own) throws IOException {
-        DroppedTables dropped = DroppedTables.read(context, repository, context.writer());
-        List<WriterBackup> backups = new ArrayList<>();
-        for (BackupEntry entry : own) {
+    private Map<BackupId, String> retention(List<IndexEntry> index, List<CatalogScan.Found> own) throws IOException {
+        Map<BackupId, WriterBackups.Summary> summaries = new HashMap<>();
+        Map<BackupId, List<VerificationName>> results = new HashMap<>();
+        for (CatalogScan.Found found : own) {
+            BackupEntry entry = found.entry();
             if (entry.status() == EntryStatus.CORRUPT) {
                 String reason = "no rule deletes a backup while the manifest of " + entry.id() + " is unreadable";
-                return own.stream().collect(Collectors.toMap(BackupEntry::id, any -> reason));
+                return own.stream()
+                        .collect(Collectors.toMap(each -> each.entry().id(), any -> reason));
             }
-            if (entry.origin().isPresent()) {
-                boolean isDamaged = entry.status() == EntryStatus.DAMAGED;
-                backups.add(dropped.removeFrom(
-                        WriterBackup.of(entry, isDamaged ? damagedTables(entry.id()) : Optional.of(Set.of()))));
-            }
+            summaries.put(
+                    entry.id(),
+                    new WriterBackups.Summary(entry.origin(), entry.sizeBytes().orElse(0), entry.tables()));
+            results.put(entry.id(), found.results());
         }
-        Map<BackupId, String> descriptions = new HashMap<>();
-        Retention.decide(rule, backups).forEach((id, decision) -> descriptions.put(id, decision.description()));
-        return descriptions;
-    }
-
-    /** Returns of which tables of a backup a file is known to be damaged; empty if that is not completely known. */
-    private Optional<Set<TableName>> damagedTables(BackupId id) throws IOException {
-        VerificationRecords verifications = repository.verifications();
-        try {
-            Optional<Manifest> manifest = repository.manifests().read(id);
-            return manifest.isPresent()
-                    ? verifications.damagedTables(manifest.get(), verifications.of(id))
-                    : Optional.empty();
-        } catch (BadManifestException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** Returns the newest backup of this node's writer that is not known to be damaged. */
-    public static Optional<BackupId> newestGood(BackupContext context, BackupRepository repository) throws IOException {
-        return new WriterBackups(context, repository, context.writer()).newestGood();
+        return new WriterBackups(context, repository, context.writer()).describe(rule, index, results, summaries);
     }
 }

@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
-import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
@@ -48,10 +47,7 @@ public record BackupEntry(
         return new BackupEntry(
                 manifest.id(),
                 Optional.of(manifest.timestamp()),
-                manifest.tables().stream()
-                        .filter(table -> table.status() == TableStatus.COMPLETED)
-                        .map(ManifestTable::name)
-                        .toList(),
+                manifest.completedTables().stream().map(ManifestTable::name).toList(),
                 location,
                 Optional.of(manifest.product()),
                 manifest.origin(),

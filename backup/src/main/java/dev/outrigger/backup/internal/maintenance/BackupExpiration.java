@@ -154,8 +154,7 @@ public final class BackupExpiration {
         WriterBackups writerBackups = new WriterBackups(context, repository, context.writer());
         try {
             return Optional.ofNullable(
-                            Retention.decide(rule, writerBackups.read()).get(id))
-                    .map(RetentionDecision::description);
+                    Retention.describe(rule, writerBackups.read()).get(id));
         } catch (BadManifestException e) {
             return Optional.of("no rule deletes a backup now: " + e.getMessage());
         }

@@ -50,6 +50,15 @@ public final class BackupVerifier {
         this.repository = repository;
     }
 
+    /**
+     * A verified backup.
+     *
+     * @param result of the verification
+     * @param newDamage whether the backup is damaged and no earlier verification has found that
+     * @param stored whether the result is stored beside the backup; false if the location cannot be written
+     */
+    public record Verified(VerificationResult result, boolean newDamage, boolean stored) {}
+
     /** Reads the manifests of all backups that the job will verify, so that its progress has a total. Without an answer there is none. */
     public void announceTotal(List<BackupId> ids) throws InterruptedIOException {
         try {
@@ -68,7 +77,7 @@ public final class BackupVerifier {
      * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails while the backup is read; there is no result then
      */
-    public VerifiedBackup verify(BackupId id) throws IOException, RejectedRequestException {
+    public Verified verify(BackupId id) throws IOException, RejectedRequestException {
         // To find the earlier results reads the names of a whole directory, which can have thousands of tombstones.
         verification.requireExists(id);
         List<VerificationName> earlier = repository.verifications().of(id);
@@ -77,7 +86,7 @@ public final class BackupVerifier {
             logDamage(result);
         }
         boolean knownBefore = earlier.stream().anyMatch(name -> !name.outcome().isFine());
-        return new VerifiedBackup(result, !result.isFine() && !knownBefore, store(result, result.outcome(), earlier));
+        return new Verified(result, !result.isFine() && !knownBefore, store(result, result.outcome(), earlier));
     }
 
     /**

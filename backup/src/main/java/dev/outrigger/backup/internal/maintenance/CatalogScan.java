@@ -42,7 +42,7 @@ final class CatalogScan {
     private final int limit;
 
     private final PriorityQueue<Found> page = new PriorityQueue<>(ORDER.reversed()); // the last of the page first
-    private final List<BackupEntry> ownEntries = new ArrayList<>();
+    private final List<Found> ownEntries = new ArrayList<>();
     private final List<Described> batch = new ArrayList<>();
     private final Deque<Described> described = new ArrayDeque<>();
     private final List<IOException> failures = Collections.synchronizedList(new ArrayList<>());
@@ -69,8 +69,8 @@ final class CatalogScan {
         this.limit = limit;
     }
 
-    /** A backup, and the restores that use it. */
-    record Found(BackupEntry entry, List<MarkerName> restores) {}
+    /** A backup, the restores that use it, and the results of its verifications. */
+    record Found(BackupEntry entry, List<MarkerName> restores, List<VerificationName> results) {}
 
     /** The objects that describe one backup. */
     private static final class Described {
@@ -85,7 +85,7 @@ final class CatalogScan {
         }
 
         private Found with(BackupEntry entry) {
-            return new Found(entry.with(results), restores);
+            return new Found(entry.with(results), restores, results);
         }
     }
 
@@ -110,7 +110,7 @@ final class CatalogScan {
     }
 
     /** Returns all backups of the writer, in any order. */
-    List<BackupEntry> ownEntries() {
+    List<Found> ownEntries() {
         return ownEntries;
     }
 
@@ -192,7 +192,7 @@ final class CatalogScan {
 
     private void addToPage(Found found) {
         if (own.contains(found.entry().id())) {
-            ownEntries.add(found.entry());
+            ownEntries.add(found);
         }
         if (isAfterCursor(CatalogPosition.of(found.entry()))) {
             page.add(found);

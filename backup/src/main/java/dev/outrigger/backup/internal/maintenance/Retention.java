@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides which backups of a writer a rule may delete. Two things are necessary:
@@ -56,6 +57,13 @@ final class Retention {
             newerGood += backup.isDamaged() ? 0 : 1;
         }
         return decisions;
+    }
+
+    /** Returns the decisions as texts for people. */
+    static Map<BackupId, String> describe(Optional<RetentionRule> rule, List<WriterBackup> backups) {
+        return decide(rule, backups).entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().description()));
     }
 
     /** Tells what to do if a table is missing on purpose. */

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -29,11 +30,11 @@ public final class Scrub {
     private static final int MAX_CONSECUTIVE_FAILURES = 3;
 
     private final BackupRepository repository;
-    private final Consumer<VerifiedBackup> listener;
+    private final Consumer<BackupVerifier.Verified> listener;
     private final JobControl control;
     private final BackupVerifier verifier;
 
-    private final List<VerifiedBackup> results = new ArrayList<>();
+    private final List<BackupVerifier.Verified> results = new ArrayList<>();
     private final List<IOException> failures = new ArrayList<>();
     private int consecutiveFailures;
 
@@ -41,11 +42,40 @@ public final class Scrub {
      * @param listener called after each backup, also if the scrub fails later
      */
     public Scrub(
-            BackupContext context, BackupRepository repository, Consumer<VerifiedBackup> listener, JobControl control) {
+            BackupContext context,
+            BackupRepository repository,
+            Consumer<BackupVerifier.Verified> listener,
+            JobControl control) {
         this.repository = repository;
         this.listener = listener;
         this.control = control;
         this.verifier = new BackupVerifier(context, repository, control);
+    }
+
+    /**
+     * The result of a scrub.
+     *
+     * @param backups the number of verified backups
+     * @param fine the number of undamaged files
+     * @param missing the number of missing files
+     * @param corrupt the number of corrupt files; a corrupt manifest counts as one
+     * @param damaged the results of the damaged backups, sorted by id
+     * @param stored whether all results are stored beside the backups
+     */
+    public record Result(
+            int backups, long fine, long missing, long corrupt, List<VerificationResult> damaged, boolean stored) {
+
+        static Result of(List<BackupVerifier.Verified> verified) {
+            List<VerificationResult> results =
+                    verified.stream().map(BackupVerifier.Verified::result).toList();
+            return new Result(
+                    results.size(),
+                    results.stream().mapToLong(VerificationResult::fine).sum(),
+                    results.stream().mapToLong(VerificationResult::missing).sum(),
+                    results.stream().mapToLong(VerificationResult::corrupt).sum(),
+                    results.stream().filter(result -> !result.isFine()).toList(),
+                    verified.stream().allMatch(BackupVerifier.Verified::stored));
+        }
     }
 
     /**
@@ -55,7 +85,7 @@ public final class Scrub {
      * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails. If it fails for one backup only, the other backups are verified first
      */
-    public ScrubResult run() throws IOException {
+    public Result run() throws IOException {
         List<BackupId> ids = new ArrayList<>();
         Map<BackupId, Instant> verifiedAt = new HashMap<>();
         repository.forEach((file, object) -> {
@@ -72,12 +102,12 @@ public final class Scrub {
             verify(id);
         }
         throwFirst();
-        return ScrubResult.of(results);
+        return Result.of(results);
     }
 
     private void verify(BackupId id) throws IOException {
         try {
-            VerifiedBackup verified = verifier.verify(id);
+            BackupVerifier.Verified verified = verifier.verify(id);
             results.add(verified);
             listener.accept(verified);
             consecutiveFailures = 0;

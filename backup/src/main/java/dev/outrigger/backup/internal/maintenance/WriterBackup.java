@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.maintenance;
 
-import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
@@ -33,22 +32,6 @@ record WriterBackup(
     static final Comparator<WriterBackup> NEWEST_FIRST = Comparator.comparingLong(WriterBackup::sequence)
             .thenComparing(WriterBackup::id)
             .reversed();
-
-    /** Returns a listed backup that has a writer. */
-    static WriterBackup of(BackupEntry entry, Optional<Set<TableName>> damagedTables) {
-        BackupOrigin origin = entry.origin().orElseThrow();
-        Optional<Outcome> verification = entry.status() == EntryStatus.DAMAGED
-                ? Optional.of(Outcome.DAMAGED)
-                : entry.verifiedAt().map(time -> Outcome.VERIFIED);
-        return new WriterBackup(
-                entry.id(),
-                origin.sequence(),
-                origin.rule(),
-                entry.sizeBytes().orElse(0),
-                entry.tables(),
-                verification,
-                damagedTables);
-    }
 
     /** Returns the backup without some of its tables. */
     WriterBackup without(Set<TableName> dropped) {

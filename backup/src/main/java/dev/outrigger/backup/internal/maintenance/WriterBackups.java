@@ -2,9 +2,8 @@ package dev.outrigger.backup.internal.maintenance;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.VerificationName;
@@ -25,10 +24,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Reads the backups of one writer at a location, by its index. Used by one thread, once; reads several manifests at once, on other threads. */
-final class WriterBackups {
+/**
+ * The backups of one writer at a location, by its index: what a deletion decides from, and what the list of backups explains. Used by one
+ * thread, once; reads several manifests at once, on other threads.
+ */
+public final class WriterBackups {
 
     private static final int PARALLEL_READS = 4;
 
@@ -49,7 +52,7 @@ final class WriterBackups {
     /** The results of verifications when the backups were read. */
     private Map<BackupId, List<VerificationName>> results = Map.of();
 
-    WriterBackups(BackupContext context, BackupRepository repository, WriterName writer) {
+    public WriterBackups(BackupContext context, BackupRepository repository, WriterName writer) {
         this.context = context;
         this.repository = repository;
         this.writer = writer;
@@ -57,6 +60,13 @@ final class WriterBackups {
         this.manifests = repository.manifests();
         this.verifications = repository.verifications();
     }
+
+    /**
+     * What retention needs from the manifest of a backup.
+     *
+     * @param tables those that the backup has completely
+     */
+    record Summary(Optional<BackupOrigin> origin, long sizeBytes, List<TableName> tables) {}
 
     /**
      * Reads all backups, without the copies of tables that were dropped on purpose.
@@ -67,8 +77,7 @@ final class WriterBackups {
      */
     List<WriterBackup> read() throws IOException, BadManifestException {
         // Before the index, which then has every backup that a declaration names, while it exists.
-        DroppedTables droppedTables = DroppedTables.read(context, repository, writer);
-        dropped = Optional.of(droppedTables);
+        dropped = Optional.of(DroppedTables.read(context, repository, writer));
         List<IndexEntry> entries = index.entries(writer);
         results = verifications.of(entries.stream().map(IndexEntry::id).collect(Collectors.toSet()));
         List<BadManifestException> malformed = Collections.synchronizedList(new ArrayList<>());
@@ -76,7 +85,7 @@ final class WriterBackups {
         for (IndexEntry entry : entries) {
             work.add(() -> {
                 try {
-                    return backup(entry);
+                    return backup(entry, readSummary(entry.id()));
                 } catch (BadManifestException e) {
                     malformed.add(e);
                     return Optional.empty();
@@ -98,6 +107,27 @@ final class WriterBackups {
         return known();
     }
 
+    /**
+     * Tells people when a rule may delete each backup. Reads no manifest, so no deletion may decide from this.
+     *
+     * @param entries the index of the writer
+     * @param knownResults of verifications
+     * @param summaries of the backups that exist
+     */
+    Map<BackupId, String> describe(
+            Optional<RetentionRule> rule,
+            List<IndexEntry> entries,
+            Map<BackupId, List<VerificationName>> knownResults,
+            Map<BackupId, Summary> summaries)
+            throws IOException {
+        dropped = Optional.of(DroppedTables.read(context, repository, writer));
+        results = knownResults;
+        for (IndexEntry entry : entries) {
+            backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
+        }
+        return Retention.describe(rule, known());
+    }
+
     /** Returns what {@link #read} has returned. */
     List<WriterBackup> known() {
         return backups.stream().map(dropped.orElseThrow()::removeFrom).toList();
@@ -114,12 +144,12 @@ final class WriterBackups {
     }
 
     /** Returns the newest backup that is not known to be damaged. Reads no other manifest than is necessary. */
-    Optional<BackupId> newestGood() throws IOException {
+    public Optional<BackupId> newestGood() throws IOException {
         List<IndexEntry> entries = index.entries(writer);
         for (int i = entries.size() - 1; i >= 0; i--) {
             BackupId id = entries.get(i).id();
             try {
-                if (manifest(entries.get(i)).isPresent()
+                if (readSummary(id).filter(isFor(entries.get(i))).isPresent()
                         && verifications.of(id).stream().noneMatch(name -> name.outcome() == Outcome.DAMAGED)) {
                     return Optional.of(id);
                 }
@@ -138,39 +168,45 @@ final class WriterBackups {
                 .toList();
     }
 
-    /** Returns the manifest of the backup for which an entry was written, if the backup exists. */
-    private Optional<Manifest> manifest(IndexEntry entry) throws IOException, BadManifestException {
+    /** Returns empty for a tombstone. */
+    private Optional<Summary> readSummary(BackupId id) throws IOException, BadManifestException {
         try {
             return manifests
-                    .readOrMalformed(entry.id())
+                    .readOrMalformed(id)
                     .filter(manifest -> manifest.status().isBackup())
-                    .filter(manifest -> manifest.origin()
-                            .filter(origin -> origin.writer().equals(writer) && origin.sequence() == entry.sequence())
-                            .isPresent());
+                    .map(manifest -> new Summary(
+                            manifest.origin(),
+                            manifest.sizeBytes(),
+                            manifest.completedTables().stream()
+                                    .map(table -> tableNames.computeIfAbsent(table.name(), name -> name))
+                                    .toList()));
         } catch (BadManifestException e) {
-            throw new BadManifestException("backup " + entry.id() + ": " + e.getMessage());
+            throw new BadManifestException("backup " + id + ": " + e.getMessage());
         }
     }
 
-    /** Returns the backup for which an entry was written, if it exists. */
-    private Optional<WriterBackup> backup(IndexEntry entry) throws IOException, BadManifestException {
-        Optional<Manifest> found = manifest(entry);
+    /** Accepts the backup for which an entry was written. */
+    private Predicate<Summary> isFor(IndexEntry entry) {
+        return summary -> summary.origin()
+                .filter(origin -> origin.writer().equals(writer) && origin.sequence() == entry.sequence())
+                .isPresent();
+    }
+
+    private Optional<WriterBackup> backup(IndexEntry entry, Optional<Summary> stored) throws IOException {
+        Optional<Summary> found = stored.filter(isFor(entry));
         if (found.isEmpty()) {
             return Optional.empty();
         }
-        Manifest manifest = found.get();
+        Summary summary = found.get();
         List<VerificationName> own = results.getOrDefault(entry.id(), List.of());
         return Optional.of(new WriterBackup(
                 entry.id(),
                 entry.sequence(),
-                manifest.origin().orElseThrow().rule(),
-                manifest.sizeBytes(),
-                manifest.tables().stream()
-                        .filter(table -> table.status() == TableStatus.COMPLETED)
-                        .map(table -> tableNames.computeIfAbsent(table.name(), name -> name))
-                        .toList(),
+                summary.origin().orElseThrow().rule(),
+                summary.sizeBytes(),
+                summary.tables(),
                 own.stream().max(VerificationName.VALIDITY).map(VerificationName::outcome),
-                verifications.damagedTables(manifest, own)));
+                verifications.damagedTables(summary.tables(), own)));
     }
 
     /** Removes the declarations about dropped tables of which no copy is left. */

@@ -63,6 +63,13 @@ public record Manifest(
         return tables.stream().filter(table -> table.name().equals(name)).findFirst();
     }
 
+    /** Returns the tables that the backup contains, without those that have failed. */
+    public List<ManifestTable> completedTables() {
+        return tables.stream()
+                .filter(table -> table.status() == TableStatus.COMPLETED)
+                .toList();
+    }
+
     /** Returns all files except the manifest. */
     public Stream<BackupFile> files() {
         return tables.stream().flatMap(ManifestTable::files);

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.names;
 
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,5 +42,10 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
             BackupNames.parseId(stem.substring(dash + 1)).ifPresent(ids::add);
         }
         return ids;
+    }
+
+    /** Tells whether a file that a backup is known to have is one of a table. */
+    public boolean isOf(TableName table, BackupId id) {
+        return stem.equals(table.encoded() + "-" + id);
     }
 }

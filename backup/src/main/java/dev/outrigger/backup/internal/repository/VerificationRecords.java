@@ -1,13 +1,10 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.DataFileName;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -54,26 +51,25 @@ public final class VerificationRecords {
     }
 
     /**
-     * Returns the tables of a backup of which verifications or restores have found a file damaged.
+     * Returns those tables of a backup of which verifications or restores have found a file damaged.
      *
      * @param results all results of the backup
      * @return empty if that is not completely known
      */
-    public Optional<Set<TableName>> damagedTables(Manifest backup, List<VerificationName> results) throws IOException {
-        Set<ObjectName> damagedFiles = new HashSet<>();
+    public Optional<Set<TableName>> damagedTables(List<TableName> tables, List<VerificationName> results)
+            throws IOException {
+        Set<TableName> damaged = new HashSet<>();
         for (VerificationName name : results) {
             if (name.outcome() == Outcome.DAMAGED) {
                 Optional<VerificationResult> result = read(name).map(VerificationRecord::result);
                 if (result.filter(VerificationResult::isComplete).isEmpty()) {
                     return Optional.empty();
                 }
-                result.get().findings().forEach(finding -> damagedFiles.add(finding.file()));
-            }
-        }
-        Set<TableName> damaged = new HashSet<>();
-        for (ManifestTable table : damagedFiles.isEmpty() ? List.<ManifestTable>of() : backup.tables()) {
-            if (table.files().map(BackupFile::name).anyMatch(damagedFiles::contains)) {
-                damaged.add(table.name());
+                result.get().findings().stream()
+                        .flatMap(finding -> DataFileName.of(finding.file()).stream())
+                        .forEach(file -> tables.stream()
+                                .filter(table -> file.isOf(table, name.id()))
+                                .forEach(damaged::add));
             }
         }
         return Optional.of(damaged);

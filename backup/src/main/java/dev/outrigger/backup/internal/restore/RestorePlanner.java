@@ -124,9 +124,7 @@ public final class RestorePlanner {
 
     private static List<ManifestTable> requested(RestoreRequest request, Manifest manifest)
             throws RejectedRequestException {
-        List<ManifestTable> completed = manifest.tables().stream()
-                .filter(table -> table.status() == TableStatus.COMPLETED)
-                .toList();
+        List<ManifestTable> completed = manifest.completedTables();
         if (request.tables().isEmpty()) {
             return completed;
         }

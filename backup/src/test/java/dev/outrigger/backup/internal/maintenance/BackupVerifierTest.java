@@ -47,7 +47,7 @@ class BackupVerifierTest {
         archive = location.content(ARCHIVE.value());
     }
 
-    private VerifiedBackup verify(MemoryStore store) {
+    private BackupVerifier.Verified verify(MemoryStore store) {
         try {
             return new BackupVerifier(location.context(), location.repository(store), new RecordingControl())
                     .verify(B1);
@@ -114,7 +114,9 @@ class BackupVerifierTest {
     void theLastResultIsStoredWithTimeAndNode() throws Exception {
         assertThat(listed().verifiedAt()).isEmpty();
         for (int i = 0; i < 3; i++) {
-            assertThat(verify(location.store)).matches(VerifiedBackup::stored).matches(result -> !result.newDamage());
+            assertThat(verify(location.store))
+                    .matches(BackupVerifier.Verified::stored)
+                    .matches(result -> !result.newDamage());
         }
         assertThat(results()).hasSize(1);
         assertThat(listed().verifiedAt()).contains(START);
@@ -180,7 +182,7 @@ class BackupVerifierTest {
     @Test
     void aLocationThatCannotBeWrittenDoesNotPreventTheVerification() throws Exception {
         damage();
-        VerifiedBackup verified = verify(failing(Operation.REPLACE, new IOException("read-only")));
+        BackupVerifier.Verified verified = verify(failing(Operation.REPLACE, new IOException("read-only")));
         assertThat(verified.result().corrupt()).isEqualTo(1);
         assertThat(verified.newDamage()).isTrue();
         assertThat(verified.stored()).isFalse();

@@ -27,7 +27,7 @@ class ScrubTest {
     @TempDir
     Path directory;
 
-    private final List<VerifiedBackup> verified = new ArrayList<>();
+    private final List<BackupVerifier.Verified> verified = new ArrayList<>();
     private final RecordingControl control = new RecordingControl();
 
     private TestLocation location;
@@ -45,9 +45,9 @@ class ScrubTest {
         location.store.delete(new ObjectName("shard-0-users-b2.tar.zst"));
         location.write("shard-1-users-b2.tar.zst", new byte[7]);
         location.write("shard-1-users-b3.tar.zst", new byte[7]);
-        ScrubResult result = scrub(location.store, control).run();
+        Scrub.Result result = scrub(location.store, control).run();
         assertThat(result)
-                .extracting(ScrubResult::backups, ScrubResult::fine, ScrubResult::missing, ScrubResult::corrupt)
+                .extracting(Scrub.Result::backups, Scrub.Result::fine, Scrub.Result::missing, Scrub.Result::corrupt)
                 .containsExactly(4, 17L, 1L, 2L);
         assertThat(result.damaged()).extracting(damaged -> damaged.id().value()).containsExactly("b2", "b3");
         assertThat(control.messages()).contains("backup b2 is damaged: 1 files missing, 1 corrupt");
@@ -59,7 +59,7 @@ class ScrubTest {
     @Test
     void aCorruptManifestIsOneCorruptFile() throws Exception {
         location.write(manifestName("b2"), "{".getBytes(UTF_8));
-        ScrubResult result = scrub(location.store, control).run();
+        Scrub.Result result = scrub(location.store, control).run();
         assertThat(result.corrupt()).isEqualTo(1);
         assertThat(result.fine()).isEqualTo(15);
         assertThat(statuses())
