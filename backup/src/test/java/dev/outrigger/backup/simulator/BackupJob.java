@@ -6,9 +6,9 @@ import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
+import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
-import java.util.Optional;
 
 /** Writes a backup. The last attempt removes the files. */
 final class BackupJob extends SimulatedJob {
@@ -38,8 +38,8 @@ final class BackupJob extends SimulatedJob {
         BackupAttempt attempt = new BackupAttempt(
                 process,
                 node.writer.isCluster()
-                        ? Optional.of(ClusterTableBackup.writer(new SimulatedMembers(simulation, node.writer)))
-                        : Optional.empty(),
+                        ? ClusterTableBackup.writer(new SimulatedMembers(simulation, node.writer))
+                        : new LocalTableWriter(),
                 request,
                 node.repository(store),
                 new StoreCapabilities(true, true),

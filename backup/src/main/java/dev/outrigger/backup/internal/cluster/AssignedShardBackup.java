@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.cluster;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.ListedShard;
@@ -15,17 +14,16 @@ import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoredObject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -85,7 +83,11 @@ public final class AssignedShardBackup {
     }
 
     private ShardBackupResult write(TableSnapshot snapshot, Instant takenAt) throws Exception {
-        List<ShardSnapshot> led = ledShards(snapshot);
+        List<ShardSnapshot> led = ListedShard.sorted(
+                request.table(),
+                snapshot.shards().stream()
+                        .filter(shard ->
+                                request.shards().contains(shard.description().id())));
         Set<Integer> notLed = new TreeSet<>(request.shards());
         led.forEach(shard -> notLed.remove(shard.description().id()));
         archive(led, takenAt);
@@ -97,52 +99,32 @@ public final class AssignedShardBackup {
         return List.copyOf(new TreeMap<>(written).values());
     }
 
-    private List<ShardSnapshot> ledShards(TableSnapshot snapshot) {
-        List<ShardSnapshot> led = snapshot.shards().stream()
-                .filter(shard -> request.shards().contains(shard.description().id()))
-                .sorted(Comparator.comparingInt(shard -> shard.description().id()))
-                .toList();
-        if (led.stream().map(shard -> shard.description().id()).distinct().count() != led.size()) {
-            throw new IllegalStateException("table " + request.table() + " has a shard twice (expected: each id once)");
-        }
-        return led;
-    }
-
     private void archive(List<ShardSnapshot> led, Instant takenAt) throws Exception {
         List<ShardSnapshot> shards = new ArrayList<>();
         for (ShardSnapshot shard : led) {
             Optional<WrittenShard> kept = earlier.find(shard.description(), repository);
             kept.ifPresentOrElse(there -> written.put(there.entry().id(), there), () -> shards.add(shard));
         }
-        WrittenObjects writtenObjects = new WrittenObjects();
-        ShardBackup writing = new ShardBackup(
-                context, repository, writtenObjects, control, request.createdAt(), shards.size(), fence::requireLocked);
-        List<Callable<Boolean>> work = new ArrayList<>();
-        long bytes = 0;
-        for (ListedShard shard : ListedShard.list(shards, context.parallelShards())) {
-            bytes += shard.bytes();
-            work.add(() -> {
-                written.put(shard.id(), write(shard, takenAt, writing, writtenObjects));
-                return true;
-            });
-        }
-        long all = bytes
+        List<ListedShard> missing = ListedShard.list(shards, context.parallelShards());
+        long all = missing.stream().mapToLong(ListedShard::bytes).sum()
                 + written.values().stream()
                         .mapToLong(shard -> shard.entry().rawBytes())
                         .sum();
         control.total(all, led.size());
         control.phase("table " + request.table(), all, led.size());
-        control.remaining(bytes, shards.size());
-        new ShardThreads("backup", writing.threads()).run(work);
-    }
+        new ShardBackup(context, repository, new WrittenObjects(), control, request.createdAt())
+                .write(request.table(), missing, request.names(), new ShardBackup.Listener() {
+                    @Override
+                    public void beforeCommit(ObjectName name) throws Exception {
+                        fence.requireLocked(name);
+                    }
 
-    private WrittenShard write(ListedShard shard, Instant takenAt, ShardBackup writing, WrittenObjects writtenObjects)
-            throws Exception {
-        ObjectName name = request.names().shard(request.table(), shard.id());
-        ManifestShard entry = writing.write(request.table(), shard, name);
-        WrittenShard done = new WrittenShard(
-                entry, shard.snapshot().description(), writtenObjects.find(name).orElseThrow(), Optional.of(takenAt));
-        fence.requireUsable(name);
-        return done;
+                    @Override
+                    public void written(ListedShard shard, ManifestShard entry, StoredObject stored) throws Exception {
+                        fence.requireUsable(stored.name());
+                        written.put(
+                                shard.id(), new WrittenShard(entry, shard.description(), stored, Optional.of(takenAt)));
+                    }
+                });
     }
 }

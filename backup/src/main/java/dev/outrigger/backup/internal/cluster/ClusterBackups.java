@@ -118,7 +118,7 @@ public final class ClusterBackups {
 
     /** Lists the tables of the cluster. */
     public List<TableName> tables() throws IOException {
-        return tableWriter().tables();
+        return members.tables();
     }
 
     /** Registers the tasks of a member. Its restore tasks only follow a restore. Several run at a time, so that none delays another. */

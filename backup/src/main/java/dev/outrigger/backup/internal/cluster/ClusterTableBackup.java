@@ -1,7 +1,10 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.create.AttemptContext;
 import dev.outrigger.backup.internal.create.MemberFailedException;
+import dev.outrigger.backup.internal.create.TableBackup;
 import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
@@ -37,7 +40,8 @@ import java.util.UUID;
 public final class ClusterTableBackup {
 
     private final MemberClient members;
-    private final TableWriter.Attempt attempt;
+    private final AttemptContext attempt;
+    private final TableBackup backup;
 
     /** What was reported as transferred. */
     private long reportedBytes;
@@ -45,23 +49,33 @@ public final class ClusterTableBackup {
     /** The size of the table, as far as it was announced. */
     private long announcedBytes;
 
-    private ClusterTableBackup(MemberClient members, TableWriter.Attempt attempt) {
+    private ClusterTableBackup(MemberClient members, TableName table, AttemptContext attempt) {
+        this.backup = new TableBackup(table, attempt);
         this.members = members;
         this.attempt = attempt;
     }
 
-    /** Returns a writer of tables that requests shards from these members. */
+    /**
+     * Returns a writer of tables that requests shards from these members. It discards no file of a failed table: members use their files
+     * again in the next attempt, even if this one is only paused.
+     */
     public static TableWriter writer(MemberClient members) {
         return new TableWriter() {
 
             @Override
-            public List<TableName> tables() throws IOException {
+            public List<TableName> tables(BackupContext context) throws IOException {
                 return members.tables();
             }
 
+            /** Members write under the same lock, and refuse the requests of earlier attempts. */
             @Override
-            public ManifestTable write(TableName table, Attempt attempt) throws Exception {
-                return new ClusterTableBackup(members, attempt).write(table);
+            public String newAttemptId(BackupContext context) {
+                return context.newToken();
+            }
+
+            @Override
+            public ManifestTable write(TableName table, AttemptContext attempt) throws Exception {
+                return new ClusterTableBackup(members, table, attempt).write(table);
             }
         };
     }
@@ -77,8 +91,7 @@ public final class ClusterTableBackup {
         if (shards.isEmpty()) {
             return ManifestTable.failed(table, "there is no such table");
         }
-        BackupNames names =
-                attempt.tableBackup().lockNames(table, shards.stream().sorted().toList());
+        BackupNames names = backup.lockNames(shards.stream().sorted().toList());
         attempt.control().phase("table " + table, 0, shards.size());
         CollectedShards collected = new CollectedShards();
         ShardAssignments assignments = new ShardAssignments(members, table, shards);
@@ -88,8 +101,7 @@ public final class ClusterTableBackup {
                 for (ShardAssignments.EndedAssignment ended : assignments.poll()) {
                     handleEnded(ended, collected, assignments);
                 }
-                assignments.assign((batch, again) ->
-                        request(table, batch, again ? attempt.tableBackup().lockNames(table, batch) : names));
+                assignments.assign((batch, again) -> request(table, batch, again ? backup.lockNames(batch) : names));
                 report(table, shards.size(), collected.bytes(), assignments.progress());
                 if (!assignments.isDone()) {
                     members.pause();
@@ -161,8 +173,8 @@ public final class ClusterTableBackup {
         ShardBackupResult result = ended.result().get();
         List<StoredObject> written =
                 result.shards().stream().map(WrittenShard::stored).toList();
-        List<Optional<StoredObject>> found = attempt.tableBackup()
-                .find(written.stream().map(StoredObject::name).toList());
+        List<Optional<StoredObject>> found =
+                backup.find(written.stream().map(StoredObject::name).toList());
         for (int i = 0; i < written.size(); i++) {
             if (!found.get(i).equals(Optional.of(written.get(i)))) {
                 attempt.control()
@@ -216,6 +228,6 @@ public final class ClusterTableBackup {
         List<ManifestShard> entries =
                 collected.shards.values().stream().map(WrittenShard::entry).toList();
         byte[] metadata = new TableMetadata(table, collected.description, descriptions).encode();
-        return attempt.tableBackup().finish(table, metadata, entries, collected.firstSnapshot());
+        return backup.finish(metadata, entries, collected.firstSnapshot());
     }
 }

@@ -48,30 +48,24 @@ public final class BackupAttempt {
 
     private final BackupCommit backupCommit;
 
-    private final Optional<TableWriter> cluster;
+    private final TableWriter writer;
 
     /** Set when the attempt begins. */
     private BackupSnapshots snapshots = new BackupSnapshots();
 
-    /** Stored in the lock: the id of the process, or of the attempt if members of a cluster write under the same lock. */
     private final String attemptId;
 
-    /**
-     * @param cluster writes tables of a cluster; empty for the tables of this node
-     * @param capabilities of the store
-     * @param jobId the job of the attempt
-     */
     public BackupAttempt(
             BackupContext context,
-            Optional<TableWriter> cluster,
+            TableWriter writer,
             BackupRequest request,
             BackupRepository repository,
             StoreCapabilities capabilities,
             String jobId,
             JobControl control) {
         this.context = context;
-        this.cluster = cluster;
-        this.attemptId = cluster.isPresent() ? context.newToken() : context.bootId();
+        this.writer = writer;
+        this.attemptId = writer.newAttemptId(context);
         this.request = request;
         this.repository = repository;
         this.capabilities = capabilities;
@@ -116,9 +110,9 @@ public final class BackupAttempt {
     private BackupOutcome writeLocked(BackupLock lock) throws IOException, BackupConflictException {
         try {
             repository.index().add(context.writer(), lock.sequence(), request.id());
-            BackupTables writer =
-                    new BackupTables(context, cluster, request, repository, lock, snapshots, control, attemptId);
-            List<ManifestTable> tables = writer.write();
+            AttemptContext attempt =
+                    new AttemptContext(context, request, repository, lock, snapshots, new BackupSize(control), control);
+            List<ManifestTable> tables = new BackupTables(writer, attempt).write();
             if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
                 abort();
                 return new BackupOutcome(request.id(), tables, snapshots.warnings());

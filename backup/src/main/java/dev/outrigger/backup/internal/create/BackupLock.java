@@ -69,6 +69,10 @@ final class BackupLock {
         return lockRecord.sequence();
     }
 
+    String attemptId() {
+        return lockRecord.bootId();
+    }
+
     /**
      * Returns whether no earlier attempt can have written files of a table, and this one has not either. An earlier attempt may only be
      * paused, so its names are never used again.

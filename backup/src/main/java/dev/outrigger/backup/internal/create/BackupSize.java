@@ -10,13 +10,17 @@ import java.util.Set;
 public final class BackupSize {
 
     private final JobControl control;
-    private final Set<TableName> unknown;
+    private final Set<TableName> unknown = new HashSet<>();
     private long bytes;
     private int shards;
 
-    BackupSize(Collection<TableName> tables, JobControl control) {
-        this.unknown = new HashSet<>(tables);
+    BackupSize(JobControl control) {
+
         this.control = control;
+    }
+
+    void expect(Collection<TableName> tables) {
+        unknown.addAll(tables);
     }
 
     void add(ListedTable table) {

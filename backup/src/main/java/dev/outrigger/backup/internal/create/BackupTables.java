@@ -1,18 +1,13 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
-import dev.outrigger.backup.internal.create.BackupSnapshots.OpenTable;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
@@ -20,41 +15,24 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Writes the tables of one {@link BackupAttempt}. A table that fails costs only itself. Used by one thread, once. */
 final class BackupTables {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final BackupContext context;
-    private final Optional<TableWriter> cluster;
+    private final TableWriter writer;
+    private final AttemptContext attempt;
     private final BackupRequest request;
-    private final BackupRepository repository;
-    private final BackupLock lock;
     private final BackupSnapshots snapshots;
     private final JobControl control;
-    private final String attemptId;
-    private final TableLayout layout;
 
-    BackupTables(
-            BackupContext context,
-            Optional<TableWriter> cluster,
-            BackupRequest request,
-            BackupRepository repository,
-            BackupLock lock,
-            BackupSnapshots snapshots,
-            JobControl control,
-            String attemptId) {
-        this.context = context;
-        this.cluster = cluster;
-        this.request = request;
-        this.repository = repository;
-        this.lock = lock;
-        this.snapshots = snapshots;
-        this.control = control;
-        this.attemptId = attemptId;
-        this.layout = TableLayout.of(context.source());
+    BackupTables(TableWriter writer, AttemptContext attempt) {
+        this.writer = writer;
+        this.attempt = attempt;
+        this.request = attempt.request();
+        this.snapshots = attempt.snapshots();
+        this.control = attempt.control();
     }
 
     /** Returns the requested tables, each complete or failed. */
@@ -62,28 +40,25 @@ final class BackupTables {
         control.throwIfStopped(); // A canceled job only has to clean up.
         List<TableName> requested = requestedTables();
         if (request.tables().isEmpty()) {
-            layout.warnings().forEach(this::warn);
+            TableLayout.of(attempt.context().source()).warnings().forEach(attempt::warn);
         }
-        BackupSize size = new BackupSize(requested, control);
+        attempt.size().expect(requested);
         Map<TableName, ManifestTable> done = completedTables(requested);
         done.values()
-                .forEach(table ->
-                        size.add(table.name(), table.rawBytes(), table.shards().size()));
-        if (cluster.isEmpty()) {
-            snapshots.openTogether(
-                    requested.stream().filter(table -> !done.containsKey(table)).toList(), context);
-            snapshots.listed().forEach(size::add);
-        }
+                .forEach(table -> attempt.size()
+                        .add(table.name(), table.rawBytes(), table.shards().size()));
+        writer.begin(
+                requested.stream().filter(table -> !done.containsKey(table)).toList(), attempt);
         done.values().forEach(snapshots::close);
         while (done.size() < requested.size()) {
-            writeMissing(requested, done, size);
+            writeMissing(requested, done);
         }
         control.phase("committing", 0, 0);
         return requested.stream().map(done::get).toList();
     }
 
     /** Writes the tables that are not done, until a snapshot is stale. */
-    private void writeMissing(List<TableName> requested, Map<TableName, ManifestTable> done, BackupSize size)
+    private void writeMissing(List<TableName> requested, Map<TableName, ManifestTable> done)
             throws IOException, BackupConflictException {
         for (TableName table : requested) {
             control.throwIfStopped();
@@ -91,23 +66,16 @@ final class BackupTables {
                 continue;
             }
             try {
-                ManifestTable written = backUpTable(table, size);
+                ManifestTable written = backUpTable(table);
                 snapshots.close(written);
                 done.put(table, written);
-                size.add(table, 0, 0); // It has failed if its size is still unknown.
+                attempt.size().add(table, 0, 0); // It has failed if its size is still unknown.
             } catch (StaleSnapshotException e) {
-                warn("table " + table + " needed a second snapshot, which copies all files: " + e.getMessage());
+                attempt.warn("table " + table + " needed a second snapshot, which copies all files: " + e.getMessage());
                 // What was written stays until the backup is decided: a later attempt may have taken it over.
-                snapshots.retake(table, context).forEach(done::remove);
+                snapshots.retake(table, attempt.context()).forEach(done::remove);
                 return;
             }
-        }
-    }
-
-    private void warn(String warning) {
-        if (snapshots.addWarning(warning)) {
-            LOG.info("Backup {}: {}", request.id(), warning);
-            control.log(warning);
         }
     }
 
@@ -116,10 +84,7 @@ final class BackupTables {
             return request.tables().stream().distinct().toList();
         }
         try {
-            List<TableName> all = cluster.isPresent()
-                    ? cluster.get().tables()
-                    : context.source().tables();
-            return all.stream().sorted().distinct().toList();
+            return writer.tables(attempt.context()).stream().sorted().distinct().toList();
         } catch (IOException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
@@ -129,9 +94,9 @@ final class BackupTables {
 
     /** Returns the requested tables that earlier attempts have completed, if all their files are intact. */
     private Map<TableName, ManifestTable> completedTables(List<TableName> requested) throws IOException {
-        ResumedTableVerifier verifier = new ResumedTableVerifier(request.id(), repository, context, control);
+        ResumedTableVerifier verifier = new ResumedTableVerifier(attempt);
         Map<TableName, ManifestTable> kept = new HashMap<>();
-        for (ManifestTable table : lock.completedTables()) {
+        for (ManifestTable table : attempt.lock().completedTables()) {
             control.throwIfStopped();
             if (requested.contains(table.name()) && isComplete(table, verifier)) {
                 kept.put(table.name(), table);
@@ -149,26 +114,12 @@ final class BackupTables {
         }
         // If the snapshot is open, the last attempt has not seen that it completed the table. It writes the metadata
         // again.
-        return !snapshots.isOpen(table.name()) && verifier.isIntact(table, snapshots.writtenObjects());
+        return !snapshots.isOpen(table.name()) && verifier.isIntact(table);
     }
 
-    private ManifestTable backUpTable(TableName table, BackupSize size) throws IOException, BackupConflictException {
-        TableBackup tableBackup = new TableBackup(
-                context,
-                new BackupNames(request.id()),
-                repository,
-                lock,
-                snapshots.writtenObjects(),
-                control,
-                request.requestedAt());
+    private ManifestTable backUpTable(TableName table) throws IOException, BackupConflictException {
         try {
-            return cluster.isPresent()
-                    ? cluster.get()
-                            .write(
-                                    table,
-                                    new TableWriter.Attempt(
-                                            request, attemptId, tableBackup, snapshots.writtenObjects(), size, control))
-                    : backUpLocally(table, tableBackup, size);
+            return writer.write(table, attempt);
         } catch (JobStoppedException | BackupConflictException e) {
             throw e;
         } catch (StaleSnapshotException e) {
@@ -185,28 +136,12 @@ final class BackupTables {
         }
     }
 
-    private ManifestTable backUpLocally(TableName table, TableBackup tableBackup, BackupSize size) throws Exception {
-        Optional<OpenTable> open = snapshots.open(table, context);
-        if (open.isEmpty()) {
-            return ManifestTable.failed(table, "there is no such table");
-        }
-        size.add(open.get().files());
-        layout.warnings(open.get().snapshot()).forEach(this::warn);
-        return tableBackup.write(open.get());
-    }
-
     private ManifestTable failTable(TableName table, Throwable e) throws IOException {
         Interrupts.throwIfInterrupted(e);
         LOG.warn("Backup {}: table {} failed", request.id(), table, e);
         control.log("table " + table + " failed: " + describe(e));
         ManifestTable failed = ManifestTable.failed(table, describe(e));
-        if (cluster.isEmpty()) { // Members use their files again in the next attempt, even if this one is only paused.
-            List<ObjectName> files = lock.ownFiles(table);
-            // The store may fail while it removes them. Then the next attempt must not count on any of them.
-            snapshots.writtenObjects().forget(files);
-            snapshots.close(failed);
-            repository.removal(JobControl.NONE).removeOwn(files);
-        }
+        writer.discard(failed, attempt);
         return failed;
     }
 

@@ -3,11 +3,15 @@ package dev.outrigger.backup.internal.create;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.ShardSnapshot;
+import dev.outrigger.backup.spi.TableName;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /**
  * A shard and its files.
@@ -33,6 +37,25 @@ public record ListedShard(ShardSnapshot snapshot, List<ShardFile> files) {
             work.add(() -> new ListedShard(shard, shard.files()));
         }
         return new ShardThreads("list", parallelShards).run(work);
+    }
+
+    /**
+     * Returns the shards of a snapshot, ascending by id.
+     *
+     * @throws IllegalStateException if one is there twice
+     */
+    public static List<ShardSnapshot> sorted(TableName table, Stream<ShardSnapshot> shards) {
+        List<ShardSnapshot> sorted = shards.sorted(
+                        Comparator.comparingInt(shard -> shard.description().id()))
+                .toList();
+        if (sorted.stream().map(shard -> shard.description().id()).distinct().count() != sorted.size()) {
+            throw new IllegalStateException("table " + table + " has a shard twice (expected: each id once)");
+        }
+        return sorted;
+    }
+
+    public ShardDescription description() {
+        return snapshot.description();
     }
 
     public int id() {

@@ -3,8 +3,6 @@ package dev.outrigger.backup.internal.create;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -21,11 +19,8 @@ record ListedTable(TableName name, TableDescription description, List<ListedShar
      * @throws Exception if the host failed
      */
     static ListedTable of(TableName table, TableSnapshot snapshot, int parallelShards) throws Exception {
-        List<ListedShard> shards = new ArrayList<>(ListedShard.list(List.copyOf(snapshot.shards()), parallelShards));
-        shards.sort(Comparator.comparingInt(ListedShard::id));
-        if (shards.stream().map(ListedShard::id).distinct().count() != shards.size()) {
-            throw new IllegalStateException("table " + table + " has a shard twice (expected: each id once)");
-        }
+        List<ListedShard> shards =
+                ListedShard.list(ListedShard.sorted(table, snapshot.shards().stream()), parallelShards);
         return new ListedTable(table, snapshot.description(), shards);
     }
 

@@ -2,14 +2,11 @@ package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.archive.Digests;
 import dev.outrigger.backup.internal.archive.TransferControl;
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Sha256;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -28,26 +25,19 @@ final class ResumedTableVerifier {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final BackupId backup;
-    private final BackupRepository repository;
+    private final AttemptContext attempt;
     private final JobControl control;
     private final TransferControl transferControl;
-    private final int parallelShards;
 
-    ResumedTableVerifier(BackupId backup, BackupRepository repository, BackupContext context, JobControl control) {
-        this.backup = backup;
-        this.repository = repository;
-        this.transferControl = new TransferControl(context.throttle(), control::transferred, control::throwIfStopped);
-        this.control = control;
-        this.parallelShards = context.parallelShards();
+    ResumedTableVerifier(AttemptContext attempt) {
+        this.attempt = attempt;
+        this.control = attempt.control();
+        this.transferControl =
+                new TransferControl(attempt.context().throttle(), control::transferred, control::throwIfStopped);
     }
 
-    /**
-     * Returns whether all files of the table exist unchanged.
-     *
-     * @param writtenObjects receives the files if they do
-     */
-    boolean isIntact(ManifestTable table, WrittenObjects writtenObjects) throws IOException {
+    /** Returns whether all files of the table exist unchanged. Then they count as written by this attempt. */
+    boolean isIntact(ManifestTable table) throws IOException {
         control.phase(
                 "verifying table " + table.name(),
                 table.rawBytes(),
@@ -60,19 +50,23 @@ final class ResumedTableVerifier {
                     damaged.compareAndSet(false, intact.isEmpty());
                     return intact;
                 }));
-        List<Optional<StoredObject>> found = new ShardThreads("verify", parallelShards).runIo(checks);
+        List<Optional<StoredObject>> found =
+                new ShardThreads("verify", attempt.context().parallelShards()).runIo(checks);
         if (damaged.get()) {
-            LOG.warn("Backup {}: table {} is damaged and written again", backup, table.name());
+            LOG.warn(
+                    "Backup {}: table {} is damaged and written again",
+                    attempt.request().id(),
+                    table.name());
             return false;
         }
-        found.forEach(file -> writtenObjects.add(file.orElseThrow()));
+        found.forEach(file -> attempt.writtenObjects().add(file.orElseThrow()));
         return true;
     }
 
     private Optional<StoredObject> findIntact(BackupFile file) throws IOException {
-        Optional<StoredObject> stored = repository.stat(file.name());
+        Optional<StoredObject> stored = attempt.repository().stat(file.name());
         if (file.findDamage(stored).isPresent() || !matchesHash(file)) {
-            LOG.warn("Backup {}: file {} is damaged", backup, file.name());
+            LOG.warn("Backup {}: file {} is damaged", attempt.request().id(), file.name());
             return Optional.empty();
         }
         control.shardDone();
@@ -80,7 +74,7 @@ final class ResumedTableVerifier {
     }
 
     private boolean matchesHash(BackupFile file) throws IOException {
-        Optional<InputStream> found = repository.read(file);
+        Optional<InputStream> found = attempt.repository().read(file);
         if (found.isEmpty()) {
             return false;
         }

@@ -6,7 +6,9 @@ import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
@@ -16,10 +18,12 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 
-/** Writes the archives of one table's shards. Immutable. Several threads may write shards at once. */
+/** Writes shards of one snapshot, several at once: for the backup of this node, or for the coordinator of a cluster. Used by one thread. */
 public final class ShardBackup {
 
     private final BackupContext context;
@@ -27,69 +31,77 @@ public final class ShardBackup {
     private final WrittenObjects writtenObjects;
     private final JobControl control;
     private final Instant createdAt;
-    private final ShardArchiveWriter writer;
-    private final BeforeCommit beforeCommit;
 
     /** Limits how many shards are compressed at once. Others wait for the disk or the store meanwhile. */
     private final Semaphore compressing;
 
-    /** Called when an archive is complete, immediately before it is committed. */
+    /** Follows the archives. Called by several threads. */
     @FunctionalInterface
-    public interface BeforeCommit {
+    public interface Listener {
 
-        /** Allows every commit. */
-        BeforeCommit NONE = name -> {};
+        /** Called when an archive is complete. Throws if it must not be committed. */
+        default void beforeCommit(ObjectName name) throws Exception {}
 
-        /** Throws if the archive must not be committed. */
-        void check(ObjectName name) throws Exception;
+        /** Called when an archive is at the location. */
+        void written(ListedShard shard, ManifestShard entry, StoredObject stored) throws Exception;
     }
 
-    /**
-     * @param shards the number of shards to write. If there are several, each is compressed by one thread
-     */
     public ShardBackup(
             BackupContext context,
             BackupRepository repository,
             WrittenObjects writtenObjects,
             JobControl control,
-            Instant createdAt,
-            int shards,
-            BeforeCommit beforeCommit) {
+            Instant createdAt) {
         this.context = context;
         this.repository = repository;
         this.writtenObjects = writtenObjects;
         this.control = control;
         this.createdAt = createdAt;
-        this.beforeCommit = beforeCommit;
         this.compressing = new Semaphore(Math.max(1, context.parallelShards()));
-        this.writer = new ShardArchiveWriter(
-                shards > 1 ? context.compression().withWorkers(0) : context.compression(),
-                new TransferControl(context.throttle(), control::transferred, control::throwIfStopped));
-    }
-
-    /** Returns how many threads should write shards: one more than may compress them, since one mostly waits for the disk or the store. */
-    public int threads() {
-        int compressors = context.parallelShards();
-        return compressors > 1 ? compressors + 1 : compressors;
     }
 
     /**
-     * Writes one shard. Returns its entry for the manifest.
+     * Writes shards, which are all that remains of the job's phase. If there are several, each is compressed by one thread.
      *
      * @throws StoreException if the store failed
      * @throws Exception if the host failed
      */
-    public ManifestShard write(TableName table, ListedShard shard, ObjectName name) throws Exception {
+    public void write(TableName table, List<ListedShard> shards, BackupNames names, Listener listener)
+            throws Exception {
+        control.remaining(shards.stream().mapToLong(ListedShard::bytes).sum(), shards.size());
+        ShardArchiveWriter writer = new ShardArchiveWriter(
+                shards.size() > 1 ? context.compression().withWorkers(0) : context.compression(),
+                new TransferControl(context.throttle(), control::transferred, control::throwIfStopped));
+        List<Callable<Boolean>> work = new ArrayList<>();
+        for (ListedShard shard : shards) {
+            work.add(() -> {
+                write(writer, table, shard, names.shard(table, shard.id()), listener);
+                return true;
+            });
+        }
+        // One thread more than may compress, since one mostly waits for the disk or the store.
+        int compressors = context.parallelShards();
+        new ShardThreads("backup", compressors > 1 ? compressors + 1 : compressors).run(work);
+    }
+
+    private void write(
+            ShardArchiveWriter writer, TableName table, ListedShard shard, ObjectName name, Listener listener)
+            throws Exception {
         ArchiveHeader header = new ArchiveHeader(
                 context.product().name(),
                 context.product().version(),
                 createdAt,
                 context.nodeId(),
                 table,
-                shard.snapshot().description());
+                shard.description());
         try (ObjectSink sink = createSink(name, shard.files())) {
-            ArchiveSummary summary = writeArchive(sink, header, shard.files());
-            beforeCommit.check(name);
+            ArchiveSummary summary;
+            try {
+                summary = writer.write(sink, header, shard.files());
+            } finally {
+                compressing.release();
+            }
+            listener.beforeCommit(name);
             StoredObject stored = sink.commit();
             writtenObjects.add(stored);
             if (stored.bytes() != summary.bytes()) {
@@ -97,7 +109,7 @@ public final class ShardBackup {
                         + " bytes at the location (expected: " + summary.bytes() + ", which were written)");
             }
             control.shardDone();
-            return ManifestShard.of(header.shard(), name, summary, context.nodeId());
+            listener.written(shard, ManifestShard.of(header.shard(), name, summary, context.nodeId()), stored);
         }
     }
 
@@ -109,16 +121,6 @@ public final class ShardBackup {
         } catch (IOException | RuntimeException | Error e) {
             compressing.release();
             throw e;
-        }
-    }
-
-    /** Writes the archive, and lets the next shard be compressed. */
-    private ArchiveSummary writeArchive(ObjectSink sink, ArchiveHeader header, List<ShardFile> files)
-            throws IOException, InterruptedException {
-        try {
-            return writer.write(sink, header, files);
-        } finally {
-            compressing.release();
         }
     }
 }

@@ -1,42 +1,36 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.List;
 
-/** Writes the tables of a backup whose shards are on several members of a cluster. */
+/** Writes the tables of a backup: those of this node, or those whose shards are on the members of a cluster. Safe for use by many threads. */
 public interface TableWriter {
 
     /**
-     * Lists the tables of the cluster, in any order.
+     * Lists the tables, in any order.
      *
-     * @throws IOException if they are not known now
+     * @throws Exception if they are not known now
      */
-    List<TableName> tables() throws IOException;
+    List<TableName> tables(BackupContext context) throws Exception;
+
+    /** Returns the id under which a new attempt holds the lock of its backup. */
+    String newAttemptId(BackupContext context);
+
+    /** Called once in each attempt, before the first table is written. */
+    default void begin(List<TableName> missing, AttemptContext attempt) throws IOException {}
 
     /**
-     * Writes all shards of a table.
+     * Writes all shards of a table, and its metadata.
      *
      * @throws MemberFailedException if a member does not write its shards
-     * @throws dev.outrigger.backup.store.StoreException if the store fails
+     * @throws StoreException if the store fails
      */
-    ManifestTable write(TableName table, Attempt attempt) throws Exception;
+    ManifestTable write(TableName table, AttemptContext attempt) throws Exception;
 
-    /**
-     * The attempt at a backup that a table is written for.
-     *
-     * @param id names the attempt in the backup's lock
-     * @param tableBackup locks the names, finds files and writes the metadata of the table
-     * @param writtenObjects collects what was written
-     * @param size receives the size of the table when it is known
-     */
-    record Attempt(
-            BackupRequest request,
-            String id,
-            TableBackup tableBackup,
-            WrittenObjects writtenObjects,
-            BackupSize size,
-            JobControl control) {}
+    /** Removes what was written for a table that has failed, if that is safe before the backup is decided. */
+    default void discard(ManifestTable failed, AttemptContext attempt) throws IOException {}
 }

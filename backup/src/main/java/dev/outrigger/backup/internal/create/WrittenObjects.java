@@ -18,11 +18,6 @@ public final class WrittenObjects {
         objects.add(file);
     }
 
-    /** Returns a file by its name, if it was written. */
-    public synchronized Optional<StoredObject> find(ObjectName name) {
-        return objects.stream().filter(file -> file.name().equals(name)).findFirst();
-    }
-
     /**
      * Checks that every file is unchanged. Called before the commit.
      *

@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
+import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
@@ -117,7 +118,7 @@ public final class BackupTask implements TaskHandler {
             throws IOException, RejectedRequestException {
         return new BackupAttempt(
                 backupContext,
-                cluster,
+                cluster.orElse(new LocalTableWriter()),
                 request,
                 repository,
                 storeAccess.capabilities(repository),

@@ -131,7 +131,7 @@ final class ClusterBackupFixture {
     BackupAttempt coordinator(ObjectStore store, int parallelShards) {
         return new BackupAttempt(
                 context(N1, new Source(N1, leaders), parallelShards),
-                Optional.of(ClusterTableBackup.writer(members)),
+                ClusterTableBackup.writer(members),
                 request(),
                 repository(store),
                 new StoreCapabilities(true, true),

@@ -328,7 +328,7 @@ class ClusterTableBackupTest {
                 Optional.empty());
         BackupAttempt attempt = new BackupAttempt(
                 fixture.context(N1),
-                Optional.of(ClusterTableBackup.writer(fixture.members)),
+                ClusterTableBackup.writer(fixture.members),
                 some,
                 repository(fixture.sharedStore),
                 new StoreCapabilities(true, true),

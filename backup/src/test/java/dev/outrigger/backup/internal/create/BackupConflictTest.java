@@ -137,7 +137,7 @@ class BackupConflictTest {
             });
             BackupAttempt attempt = new BackupAttempt(
                     BackupFixture.context(fixture.tables, 1, "boot-1"),
-                    Optional.empty(),
+                    new LocalTableWriter(),
                     fixture.request(),
                     repository(store),
                     new StoreCapabilities(true, true),
@@ -200,7 +200,7 @@ class BackupConflictTest {
         });
         BackupAttempt attempt = new BackupAttempt(
                 BackupFixture.context(fixture.tables, 1, "boot-1"),
-                Optional.empty(),
+                new LocalTableWriter(),
                 fixture.request(),
                 repository(store),
                 new StoreCapabilities(true, true),
@@ -293,7 +293,7 @@ class BackupConflictTest {
     private static BackupAttempt attempt(BackupFixture bench, String table, MemoryStore store) {
         return new BackupAttempt(
                 BackupFixture.context(bench.tables, 1, "boot-2"),
-                Optional.empty(),
+                new LocalTableWriter(),
                 bench.request(table),
                 repository(store),
                 new StoreCapabilities(true, true),

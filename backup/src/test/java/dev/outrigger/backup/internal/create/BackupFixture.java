@@ -102,7 +102,7 @@ final class BackupFixture {
         tables.setListener(injector);
         return new BackupAttempt(
                 context(tables, 1, "boot-" + ++boots),
-                Optional.empty(),
+                new LocalTableWriter(),
                 order,
                 repository(store),
                 new StoreCapabilities(true, true),

@@ -63,7 +63,7 @@ class ConcurrentBackupsTest {
         List<TableName> names = Stream.of(tables).map(TableName::new).toList();
         return new BackupAttempt(
                 BackupFixture.context(nodes.get(node), 1, "boot-" + node),
-                Optional.empty(),
+                new LocalTableWriter(),
                 new BackupRequest(
                         new BackupId(id),
                         TestRepository.MEMORY,
@@ -204,7 +204,7 @@ class ConcurrentBackupsTest {
             store.setHook(hook);
             new BackupAttempt(
                             BackupFixture.context(nodes.get(0), 2, "boot"),
-                            Optional.empty(),
+                            new LocalTableWriter(),
                             new BackupFixture(directory.resolve("fixture-" + written)).request("t"),
                             repository(store),
                             new StoreCapabilities(true, true),

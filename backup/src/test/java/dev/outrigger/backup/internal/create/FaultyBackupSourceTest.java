@@ -117,7 +117,7 @@ class FaultyBackupSourceTest {
     private BackupOutcome run(BackupSource source, int parallelShards) throws Exception {
         return new BackupAttempt(
                         BackupFixture.context(source, parallelShards, "boot-1"),
-                        Optional.empty(),
+                        new LocalTableWriter(),
                         fixture.request(),
                         repository(fixture.sharedStore.newClient()),
                         new StoreCapabilities(true, true),

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +44,7 @@ class StoppedBackupTest {
             BackupFixture fixture, RecordingControl control, int parallelShards, ObjectStore store) {
         return new BackupAttempt(
                 BackupFixture.context(fixture.tables, parallelShards, "boot-1"),
-                Optional.empty(),
+                new LocalTableWriter(),
                 fixture.request(),
                 repository(store),
                 new StoreCapabilities(true, true),

@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -116,7 +117,7 @@ public final class TestLocation {
                 Optional.of(RULE));
         return new BackupAttempt(
                 writer,
-                Optional.empty(),
+                new LocalTableWriter(),
                 request,
                 repository(through),
                 new StoreCapabilities(true, true),

@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.TableStatus;
@@ -169,7 +170,13 @@ class FullDiskJobsTest {
         BackupRequest request = new BackupRequest(
                 ID, location, wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         return new BackupAttempt(
-                context, Optional.empty(), request, repository(store), CAPABILITIES, "job-1", new RecordingControl());
+                context,
+                new LocalTableWriter(),
+                request,
+                repository(store),
+                CAPABILITIES,
+                "job-1",
+                new RecordingControl());
     }
 
     /** Returns text that zstd cannot compress. */

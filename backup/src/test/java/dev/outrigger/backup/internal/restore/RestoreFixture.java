@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -91,7 +92,7 @@ public final class RestoreFixture {
         StoreCapabilities capabilities = new StoreCapabilities(true, true);
         new BackupAttempt(
                         context,
-                        Optional.empty(),
+                        new LocalTableWriter(),
                         request,
                         repository(place, signer),
                         capabilities,

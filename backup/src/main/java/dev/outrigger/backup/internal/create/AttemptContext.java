@@ -1,0 +1,41 @@
+package dev.outrigger.backup.internal.create;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.log.Log;
+
+/**
+ * What the tables of one {@link BackupAttempt} are written with.
+ *
+ * @param size receives the size of each table when it is known
+ */
+public record AttemptContext(
+        BackupContext context,
+        BackupRequest request,
+        BackupRepository repository,
+        BackupLock lock,
+        BackupSnapshots snapshots,
+        BackupSize size,
+        JobControl control) {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** Returns the id of the attempt, as in the lock. */
+    public String id() {
+        return lock.attemptId();
+    }
+
+    /** Returns the files that the attempt has written. */
+    public WrittenObjects writtenObjects() {
+        return snapshots.writtenObjects();
+    }
+
+    /** Adds a warning to the result of the job, and logs it once. */
+    void warn(String warning) {
+        if (snapshots.addWarning(warning)) {
+            LOG.info("Backup {}: {}", request.id(), warning);
+            control.log(warning);
+        }
+    }
+}
