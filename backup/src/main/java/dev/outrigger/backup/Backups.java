@@ -1,8 +1,5 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.cluster.ClusterBackups;
-import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.BackupOverview;
 import dev.outrigger.backup.internal.jobs.BackupRoutes;
@@ -10,34 +7,28 @@ import dev.outrigger.backup.internal.jobs.BackupScheduler;
 import dev.outrigger.backup.internal.jobs.BackupService;
 import dev.outrigger.backup.internal.jobs.BackupTask;
 import dev.outrigger.backup.internal.jobs.CatalogRoutes;
-import dev.outrigger.backup.internal.jobs.DamageReporter;
 import dev.outrigger.backup.internal.jobs.DroppedTableRoutes;
 import dev.outrigger.backup.internal.jobs.DroppedTableService;
 import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.jobs.JobResponse;
 import dev.outrigger.backup.internal.jobs.JobRoutes;
+import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.JobStores;
 import dev.outrigger.backup.internal.jobs.LatestBackups;
-import dev.outrigger.backup.internal.jobs.LegacyDamage;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
-import dev.outrigger.backup.internal.jobs.RestoreGate;
-import dev.outrigger.backup.internal.jobs.RestoreProtection;
 import dev.outrigger.backup.internal.jobs.RestoreRoutes;
 import dev.outrigger.backup.internal.jobs.RestoreService;
-import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.jobs.StateDirectoryCheck;
-import dev.outrigger.backup.internal.jobs.StoreAccess;
+import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.jobs.TaskMetrics;
 import dev.outrigger.backup.internal.jobs.UnfinishedJobs;
 import dev.outrigger.backup.internal.jobs.VerifyTask;
 import dev.outrigger.backup.internal.jobs.WaitingBackups;
 import dev.outrigger.backup.internal.maintenance.BackupPolicies;
-import dev.outrigger.backup.internal.maintenance.CatalogCache;
 import dev.outrigger.backup.internal.manifest.Product;
-import dev.outrigger.backup.internal.restore.RehearsalSpace;
+import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.task.TaskQueue;
-import dev.outrigger.backup.internal.task.TaskQueueBuilder;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.spi.BackupSource;
@@ -46,7 +37,6 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStores;
-import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.log.Log;
@@ -54,20 +44,17 @@ import dev.outrigger.ops.Extension;
 import dev.outrigger.ops.Registrar;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
 /**
  * Adds backup and restore to a sidecar.
@@ -94,11 +81,6 @@ public final class Backups implements Extension, AutoCloseable {
     /** One worker for each of the six types of long tasks, one for short tasks, and one for the cleanup after canceled tasks. */
     private static final int WORKERS = 8;
 
-    /** The members of a cluster exchange their latest backups once in so many poll intervals: every 5 s. */
-    private static final int POLLS_PER_SHARING = 10;
-
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
-
     private final ObjectStores stores;
     private final JobStores jobStores;
     private final StateDirectoryCheck stateCheck;
@@ -113,8 +95,6 @@ public final class Backups implements Extension, AutoCloseable {
     /** Whether the jobs that nobody requests are recorded. */
     private volatile boolean scheduled;
 
-    private final RestoreGate restoreGate = new RestoreGate();
-    private final BackupMetrics metrics;
     private final WaitingBackups waitingBackups;
     private final BackupService backups;
     private final RestoreService restores;
@@ -122,11 +102,10 @@ public final class Backups implements Extension, AutoCloseable {
     private final DroppedTableService droppedTables;
     private final BackupPolicies policies;
     private final Set<Location> roots;
-    private final CatalogCache catalogCache = new CatalogCache();
     private final BackupScheduler scheduler;
-    private final Optional<ClusterBackups> cluster;
+    private final JobServices services;
+    private final Topology topology;
     private final LatestBackups latest;
-    private final Optional<RepeatingThread> latestSharing;
 
     Backups(BackupsBuilder settings, JobStores jobStores) {
         this.jobStores = jobStores;
@@ -136,131 +115,53 @@ public final class Backups implements Extension, AutoCloseable {
                 AllowedLocations.of(settings.roots), settings.s3, settings.stateDirectory.resolve(JobStores.PARTS));
         this.hostTaskTypes = Set.copyOf(settings.hostTasks.keySet());
         this.startedByHost = settings.startedByHost;
-        this.metrics = new BackupMetrics(settings.clock);
         this.waitingBackups = new WaitingBackups(settings.target);
         this.policies = settings.policies;
         this.roots = Set.copyOf(settings.roots);
-        this.scheduler = new BackupScheduler(
-                policies,
-                settings.clock,
-                new SecureRandom(),
-                settings.membership()
-                        .map(cluster -> new BackupScheduler.ClusterSchedule(
-                                jobStores.plans(), cluster.placement().self().value())),
-                metrics);
         this.latest = new LatestBackups(policies, settings.clock, this::jobs);
-        this.latestSharing = settings.membership()
-                .map(cluster ->
-                        latest.sharing(jobStores.plans(), cluster.pollInterval().multipliedBy(POLLS_PER_SHARING)));
-        BackupContext backupContext = JobContexts.backup(settings);
-        LegacyDamage legacyDamage = new LegacyDamage(backupContext);
-        StoreAccess storeAccess = new StoreAccess(
-                settings.opener.orElse(stores::open),
-                settings.signer(),
-                legacyDamage::store,
-                settings.nodeId,
-                settings.unconditionalAllowed);
-        RestoreContext restoreContext =
-                JobContexts.restore(settings, jobStores, new DamageReporter(backupContext, storeAccess, metrics));
-        RestoreProtection protection = new RestoreProtection(backupContext, storeAccess);
-        this.cluster = settings.membership()
-                .map(cluster -> new ClusterBackups(
-                        cluster, backupContext, restoreContext, storeAccess, protection, restoreGate, metrics));
-        this.droppedTables = new DroppedTableService(backupContext, settings.target, storeAccess);
-        this.queue = queue(settings, storeAccess, protection, backupContext, restoreContext);
-        cluster.ifPresent(cluster -> cluster.connect(queue));
-        this.backups = new BackupService(
-                backupContext,
-                storeAccess,
-                queue,
-                () -> cluster.isPresent() ? cluster.get().tables() : settings.source.tables());
-        this.restores = new RestoreService(
-                restoreContext,
-                storeAccess,
-                protection,
-                queue,
-                restoreGate,
-                metrics,
-                cluster.map(ClusterBackups::restores));
-        this.maintenance = new MaintenanceService(
-                backupContext,
-                policies,
-                storeAccess,
-                queue,
-                catalogCache,
-                restores::hasEnded,
-                new RehearsalSpace(
-                        restoreContext, cluster.map(ClusterBackups::ledShards).orElse((table, shard) -> true)));
-        scheduler.connect(queue, backups);
-        metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
-        legacyDamage.readHistory(queue);
-        restores.closeGate();
+
+        Topology.Factory chosen = settings.topology();
+        int hostWorkers = settings.hostTasks.values().stream()
+                .mapToInt(task -> task.options().concurrency())
+                .sum();
+        this.queue = latest.keepIn(TaskQueue.builder(jobStores.tasks()))
+                .workers(WORKERS + hostWorkers + chosen.workers())
+                .clocks(settings.clock, settings.nanoTime)
+                .build();
+        this.services = JobContexts.services(settings, stores, jobStores, queue);
+        this.topology = chosen.create(services, latest);
+        this.backups = new BackupService(services, topology.tableWriter());
+        this.restores = new RestoreService(services, topology.restores());
+        this.maintenance = new MaintenanceService(services, restores, topology.rehearsedShards());
+        this.droppedTables = new DroppedTableService(services);
+        this.scheduler = topology.newScheduler(backups);
+
+        addTaskTypes(settings.taskOptions);
+        topology.open(settings.taskOptions);
+        settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
     }
 
     private Collection<Task> jobs() {
         return queue.tasks();
     }
 
-    private TaskQueue queue(
-            BackupsBuilder settings,
-            StoreAccess storeAccess,
-            RestoreProtection protection,
-            BackupContext backupContext,
-            RestoreContext restoreContext) {
-        TaskOptions defaults = settings.taskOptions;
-        VerifyTask verify = new VerifyTask(backupContext, storeAccess, metrics, followUp(scheduler::scheduleRepair));
-        int hostWorkers = settings.hostTasks.values().stream()
-                .mapToInt(task -> task.options().concurrency())
-                .sum();
-        TaskQueueBuilder tasks = latest.keepIn(TaskQueue.builder(jobStores.tasks()))
-                .workers(WORKERS + hostWorkers + (cluster.isPresent() ? ClusterBackups.WORKERS : 0))
-                .clocks(settings.clock, settings.nanoTime)
-                .type(
-                        BackupTask.TYPE,
-                        defaults.withCleanupOnCancel(),
-                        new BackupTask(
-                                backupContext,
-                                cluster.map(ClusterBackups::tableWriter),
-                                storeAccess,
-                                waitingBackups,
-                                metrics,
-                                followUp(location -> maintenance.submitAfterBackup(location)),
-                                followUp(location -> maintenance.submitGcLater(location))))
-                .type(VerifyTask.TYPE, defaults, verify)
-                .type(VerifyTask.TYPE_OF_ALL, defaults, verify)
-                .type(
-                        RehearsalTask.TYPE,
-                        defaults,
-                        new RehearsalTask(
-                                backupContext,
-                                cluster.map(ClusterBackups::rehearsal)
-                                        .orElseGet(() -> RehearsalTask.Rehearsal.onThisNode(restoreContext)),
-                                storeAccess,
-                                protection,
-                                metrics,
-                                settings.nanoTime))
-                .type(
-                        GcTask.TYPE,
-                        defaults,
-                        new GcTask(
-                                backupContext,
-                                storeAccess,
-                                policies,
-                                metrics,
-                                catalogCache,
-                                settings.nanoTime,
-                                job -> maintenance.writerState(job),
-                                restore -> restores.hasEnded(restore)))
-                .type(DroppedTableService.TYPE, defaults, droppedTables)
-                .type(BackupScheduler.TYPE, defaults, scheduler);
-        cluster.ifPresentOrElse(
-                cluster -> cluster.registerTasks(tasks),
-                () -> tasks.type(
-                        RestoreTask.TYPE,
-                        defaults.withCleanupOnCancel(),
-                        new RestoreTask(restoreContext, storeAccess, protection, restoreGate, metrics)));
-        settings.hostTasks.forEach((type, task) -> tasks.type(type, task.options(), task.handler()));
-        return tasks.build();
+    private void addTaskTypes(TaskOptions options) {
+        TaskHandler backup = task -> new BackupTask(
+                        services,
+                        new TaskControl(task, topology.backupTransfers()),
+                        topology.tableWriter(),
+                        waitingBackups,
+                        maintenance)
+                .run();
+        TaskHandler verify = task -> new VerifyTask(services, task, scheduler::scheduleRepair).run();
+        queue.addType(BackupTask.TYPE, options.withCleanupOnCancel(), backup);
+        queue.addType(VerifyTask.TYPE, options, verify);
+        queue.addType(VerifyTask.TYPE_OF_ALL, options, verify);
+        queue.addType(
+                RehearsalTask.TYPE, options, task -> new RehearsalTask(services, task, topology.rehearsal()).run());
+        queue.addType(GcTask.TYPE, options, task -> new GcTask(services, task, maintenance).run());
+        queue.addType(DroppedTableService.TYPE, options, droppedTables);
+        queue.addType(BackupScheduler.TYPE, options, scheduler);
     }
 
     /**
@@ -279,21 +180,11 @@ public final class Backups implements Extension, AutoCloseable {
         return new BackupsBuilder(nodeId, new Product(product, version), source, target, state);
     }
 
-    /** Creates the follow-up of an ended job. Its failure does not change the result of that job; the next start repeats the follow-up. */
-    private static Consumer<Location> followUp(Consumer<Location> next) {
-        return location -> {
-            try {
-                next.accept(location);
-            } catch (TaskRefusedException | TaskStoreException e) {
-                LOG.warn("The follow-up task at {} could not be recorded", location, e);
-            }
-        };
-    }
-
     @Override
     public void install(Registrar registrar) {
+        BackupMetrics metrics = services.metrics();
         registrar
-                .gate(restoreGate.gate())
+                .gate(services.restoreGate().gate())
                 .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, stateCheck)
                 .check(LatestBackups.CHECK, LatestBackups.OPTIONS, latest::check)
                 .routes(this::routes)
@@ -308,7 +199,7 @@ public final class Backups implements Extension, AutoCloseable {
     private List<Route> routes(SidecarContext sidecar) {
         JobResponse jobs = new JobResponse(queue, sidecar, () -> started);
         List<Route> routes = new ArrayList<>(BackupRoutes.of(backups, jobs, sidecar));
-        cluster.ifPresent(cluster -> routes.addAll(cluster.routes(jobs, sidecar)));
+        routes.addAll(topology.routes(jobs, sidecar));
         routes.addAll(JobRoutes.of(queue, sidecar.adminPrefix(), sidecar::isDraining));
         routes.addAll(CatalogRoutes.of(
                 maintenance,
@@ -335,11 +226,10 @@ public final class Backups implements Extension, AutoCloseable {
      */
     public void start() {
         if (startCalled.compareAndSet(false, true)) {
-            restores.recover();
+            topology.start();
             schedule();
             queue.start();
-            cluster.ifPresent(ClusterBackups::start);
-            latestSharing.ifPresent(RepeatingThread::start);
+
             started = true;
         }
     }
@@ -378,7 +268,9 @@ public final class Backups implements Extension, AutoCloseable {
      * each, which continues after a restart. If that is not possible, the log has a warning and the copies stay.
      */
     public void tableDropped(TableName table) {
-        policies.locations().forEach(followUp(location -> queue.enqueue(DroppedTableService.request(table, location))));
+        for (Location location : policies.locations()) {
+            JobServices.followUp(location, at -> queue.enqueue(DroppedTableService.request(table, at)));
+        }
     }
 
     /**
@@ -399,8 +291,7 @@ public final class Backups implements Extension, AutoCloseable {
     /** Stops running jobs, which continue at the next start, and closes all resources. A second call does nothing. */
     @Override
     public void close() {
-        cluster.ifPresent(ClusterBackups::close);
-        latestSharing.ifPresent(thread -> thread.stop(CLOSE_TIMEOUT));
+        topology.close();
         queue.close();
         waitingBackups.close();
         stores.close();

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.archive.Compression;
 import dev.outrigger.backup.internal.archive.ZstdNativeLibrary;
-import dev.outrigger.backup.internal.cluster.ClusterBackups;
+import dev.outrigger.backup.internal.cluster.ClusterMember;
 import dev.outrigger.backup.internal.cluster.PeerClient;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.jobs.JobStores;
@@ -14,6 +14,8 @@ import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.SigningKey;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.node.SingleNode;
+import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.PeerAccess;
@@ -245,13 +247,15 @@ public final class BackupsBuilder {
     }
 
     /** Returns the cluster of the node, if it has one. */
-    Optional<ClusterBackups.Membership> membership() {
-        return placement.map(shardPlacement -> new ClusterBackups.Membership(
-                shardPlacement,
-                peers,
-                peerClient.orElseGet(() -> new PeerHttpClient(peers)),
-                pollInterval,
-                steadyClock()));
+    Topology.Factory topology() {
+        return placement
+                .<Topology.Factory>map(shardPlacement -> new ClusterMember.Membership(
+                        shardPlacement,
+                        peers,
+                        peerClient.orElseGet(() -> new PeerHttpClient(peers)),
+                        pollInterval,
+                        steadyClock()))
+                .orElse((services, latest) -> new SingleNode(services));
     }
 
     /** Returns a clock that nobody can set: leases, deadlines and backoffs depend on it. */

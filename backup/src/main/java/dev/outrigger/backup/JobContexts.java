@@ -3,8 +3,17 @@ package dev.outrigger.backup;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.jobs.BackupMetrics;
+import dev.outrigger.backup.internal.jobs.BackupTask;
 import dev.outrigger.backup.internal.jobs.DamageReporter;
+import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.JobStores;
+import dev.outrigger.backup.internal.jobs.LegacyDamage;
+import dev.outrigger.backup.internal.jobs.RestoreGate;
+import dev.outrigger.backup.internal.jobs.RestoreTask;
+import dev.outrigger.backup.internal.jobs.StoreAccess;
+import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.store.ObjectStores;
 import java.security.SecureRandom;
 import java.util.UUID;
 
@@ -13,8 +22,9 @@ final class JobContexts {
 
     private JobContexts() {}
 
-    static BackupContext backup(BackupsBuilder settings) {
-        return new BackupContext(
+    /** Reads the recorded jobs, so that what they know is known before the first request. */
+    static JobServices services(BackupsBuilder settings, ObjectStores stores, JobStores jobStores, TaskQueue queue) {
+        BackupContext backup = new BackupContext(
                 settings.nodeId,
                 settings.writer(),
                 UUID.randomUUID().toString(),
@@ -25,16 +35,25 @@ final class JobContexts {
                 settings.compression,
                 settings.clock,
                 new SecureRandom());
-    }
-
-    static RestoreContext restore(BackupsBuilder settings, JobStores jobStores, DamageReporter damageReporter) {
-        return new RestoreContext(
+        BackupMetrics metrics = new BackupMetrics(settings.clock);
+        metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
+        LegacyDamage legacyDamage = new LegacyDamage(backup);
+        legacyDamage.readHistory(queue);
+        StoreAccess repositories = new StoreAccess(
+                settings.opener.orElse(stores::open),
+                settings.signer(),
+                legacyDamage::store,
+                settings.nodeId,
+                settings.unconditionalAllowed);
+        RestoreContext restore = new RestoreContext(
                 settings.product.name(),
                 settings.target,
                 jobStores.plans(),
                 settings.throttle,
                 settings.parallelShards,
-                damageReporter,
+                new DamageReporter(backup, repositories, metrics),
                 new RestorePriority());
+        return new JobServices(
+                backup, restore, repositories, queue, settings.policies, metrics, new RestoreGate(), settings.nanoTime);
     }
 }

@@ -1,16 +1,11 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.jobs.BackupMetrics;
-import dev.outrigger.backup.internal.jobs.RestoreGate;
-import dev.outrigger.backup.internal.jobs.RestoreProtection;
+import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
-import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.RestorePlan;
-import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.spi.RestoreId;
@@ -24,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 /** Submits restores that all members of a cluster run, and manages their jobs on this member. Safe for use by many threads. */
 public final class ClusterRestores implements RestoreService.Coordinator, Reconciler.Node {
@@ -33,34 +28,19 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
 
     private final ClusterPlanner planner;
     private final ShardPlacement placement;
-    private final StoreAccess storeAccess;
-    private final RestoreProtection protection;
-    private final RestoreGate restoreGate;
-    private final BackupMetrics metrics;
 
     /** Restores whose plan is not stored or whose job is not recorded yet. */
     private final Set<RestoreId> submitting = ConcurrentHashMap.newKeySet();
 
-    private final MemberRehearsal rehearsal;
-    private final Supplier<TaskQueue> queue;
+    private final JobServices services;
+    private final Predicate<RestoreId> isRehearsal;
 
-    ClusterRestores(
-            RestoreContext context,
-            ShardPlacement placement,
-            StoreAccess storeAccess,
-            RestoreProtection protection,
-            RestoreGate restoreGate,
-            MemberRehearsal rehearsal,
-            BackupMetrics metrics,
-            Supplier<TaskQueue> queue) {
-        this.queue = queue;
-        this.planner = new ClusterPlanner(context, placement);
+    /** @param isRehearsal tells whether a rehearsal with this id runs on this member now */
+    ClusterRestores(JobServices services, ShardPlacement placement, Predicate<RestoreId> isRehearsal) {
+        this.services = services;
+        this.planner = new ClusterPlanner(services.restore(), placement);
         this.placement = placement;
-        this.storeAccess = storeAccess;
-        this.protection = protection;
-        this.restoreGate = restoreGate;
-        this.rehearsal = rehearsal;
-        this.metrics = metrics;
+        this.isRehearsal = isRehearsal;
     }
 
     @Override
@@ -79,27 +59,27 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     }
 
     private Task enqueue(RestoreId restore) {
-        return RestoreTask.enqueue(queue.get(), restore);
+        return RestoreTask.enqueue(services.queue(), restore);
     }
 
     @Override
     public BackupRepository open(String location) throws IOException, RejectedRequestException {
-        return storeAccess.open(location);
+        return services.repositories().open(location);
     }
 
     @Override
     public void transferred(long bytes) {
-        metrics.restore().transferred(bytes);
+        services.metrics().restore().transferred(bytes);
     }
 
     @Override
     public void progress(long doneBytes, long totalBytes) {
-        restoreGate.progress(doneBytes, totalBytes);
+        services.restoreGate().progress(doneBytes, totalBytes);
     }
 
     @Override
     public void setMissingTables(Map<RestoreId, Set<TableName>> tables) {
-        restoreGate.replaceAll(tables);
+        services.restoreGate().replaceAll(tables);
     }
 
     @Override
@@ -137,15 +117,15 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
 
     @Override
     public boolean isRehearsal(RestoreId restore) {
-        return rehearsal.isRunning(restore);
+        return isRehearsal.test(restore);
     }
 
     @Override
     public void endProtection(RestorePlan plan) {
-        protection.end(plan.location(), plan.backup(), plan.restore(), plan.outcome());
+        services.protection().end(plan.location(), plan.backup(), plan.restore(), plan.outcome());
     }
 
     private List<Task> jobs(RestoreId restore) {
-        return RestoreTask.jobs(queue.get(), restore);
+        return RestoreTask.jobs(services.queue(), restore);
     }
 }

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 
 /** Calls the members that the host's placement lists: this member directly, the others by HTTP. */
 public final class HttpMemberClient implements MemberClient {
@@ -45,7 +44,7 @@ public final class HttpMemberClient implements MemberClient {
     private final ShardPlacement placement;
     private final PeerAccess access;
     private final PeerClient peerClient;
-    private final Supplier<TaskQueue> queue;
+    private final TaskQueue queue;
     private final ShardBackupHandler shardHandler;
     private final InstantSource clock;
     private final Duration pollInterval;
@@ -57,7 +56,7 @@ public final class HttpMemberClient implements MemberClient {
             ShardPlacement placement,
             PeerAccess access,
             PeerClient peerClient,
-            Supplier<TaskQueue> queue,
+            TaskQueue queue,
             ShardBackupHandler shardHandler,
             InstantSource clock,
             Duration pollInterval) {
@@ -117,7 +116,7 @@ public final class HttpMemberClient implements MemberClient {
     private String submitLocally(NodeAddress self, ShardBackupRequest request)
             throws IOException, MemberFailedException {
         try {
-            return shardHandler.submit(request, queue.get()).id().value();
+            return shardHandler.submit(request).id().value();
         } catch (RejectedRequestException e) {
             throw refused(self, String.valueOf(e.getMessage()));
         } catch (TaskRefusedException | TaskStoreException e) {
@@ -132,7 +131,7 @@ public final class HttpMemberClient implements MemberClient {
     @Override
     public Progress poll(NodeAddress member, ShardBackupRequest request, String job) throws IOException {
         if (member.equals(placement.self())) {
-            Optional<Task> task = queue.get().find(new TaskId(job));
+            Optional<Task> task = queue.find(new TaskId(job));
             return task.isPresent()
                     ? progress(JsonReader.object(JobJson.of(task.get()), PeerClient.MAX_RESPONSE_BYTES), request)
                     : UNKNOWN;
@@ -173,7 +172,7 @@ public final class HttpMemberClient implements MemberClient {
     public void cancel(NodeAddress member, String job) {
         try {
             if (member.equals(placement.self())) {
-                queue.get().cancel(new TaskId(job));
+                queue.cancel(new TaskId(job));
             } else {
                 peerClient.send(urlOf(member), adminPrefix + "/jobs/" + job + "/cancel", "{}".getBytes(UTF_8));
             }

@@ -80,7 +80,8 @@ public final class Reconciler {
         this.others = others;
         this.plans = new RestorePlans(context.plans());
         this.workers = new RestoreWorkers(staging, others, clock, node);
-        this.memberRestore = new MemberRestore(context, placement.self(), plans, node);
+        this.memberRestore = new MemberRestore(
+                context, placement.self(), "member " + placement.self().value() + ": ", plans, node);
     }
 
     /**

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.BackupConflictException;
+import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.task.TaskConflictException;
@@ -31,6 +32,7 @@ final class ShardBackupHandler {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final StoreAccess storeAccess;
+    private final TaskQueue queue;
     private final InstantSource clock;
     private final Duration leaseDuration;
 
@@ -38,9 +40,10 @@ final class ShardBackupHandler {
     private final Map<String, Instant> lastRenewals = new ConcurrentHashMap<>();
 
     /** @param leaseDuration how long a request stays valid without a renewal */
-    ShardBackupHandler(StoreAccess storeAccess, InstantSource clock, Duration leaseDuration) {
+    ShardBackupHandler(JobServices services, InstantSource clock, Duration leaseDuration) {
 
-        this.storeAccess = storeAccess;
+        this.storeAccess = services.repositories();
+        this.queue = services.queue();
         this.clock = clock;
         this.leaseDuration = leaseDuration;
     }
@@ -52,16 +55,16 @@ final class ShardBackupHandler {
      * @throws RejectedRequestException if the location is not allowed, or no such backup is being written there
      * @throws IOException if the store fails
      */
-    Task submit(ShardBackupRequest request, TaskQueue queue) throws IOException, RejectedRequestException {
-        Optional<Task> known = renewLease(request, queue);
+    Task submit(ShardBackupRequest request) throws IOException, RejectedRequestException {
+        Optional<Task> known = renewLease(request);
         if (known.isPresent()) {
             return known.get();
         }
         requireLocked(request);
-        return enqueue(request, queue);
+        return enqueue(request);
     }
 
-    private synchronized Optional<Task> renewLease(ShardBackupRequest request, TaskQueue queue) {
+    private synchronized Optional<Task> renewLease(ShardBackupRequest request) {
         Optional<Task> known = queue.tasks(ShardTask.typeOf(request))
                 .filter(task -> requestOf(task).id().equals(request.id()))
                 .findFirst();
@@ -70,9 +73,9 @@ final class ShardBackupHandler {
     }
 
     /** Synchronized, because the same request may arrive twice at the same time. */
-    private synchronized Task enqueue(ShardBackupRequest request, TaskQueue queue) {
-        return renewLease(request, queue).orElseGet(() -> {
-            cancelEarlier(request, queue);
+    private synchronized Task enqueue(ShardBackupRequest request) {
+        return renewLease(request).orElseGet(() -> {
+            cancelEarlier(request);
             lastRenewals.put(request.id(), clock.instant());
             return queue.enqueue(TaskRequest.of(ShardTask.typeOf(request), new String(request.encode(), UTF_8))
                     .maxAttempts(1));
@@ -93,7 +96,7 @@ final class ShardBackupHandler {
     }
 
     /** Cancels the jobs of earlier attempts of the same coordinator. Their result is not used, and they would delay this one. */
-    private static void cancelEarlier(ShardBackupRequest request, TaskQueue queue) {
+    private void cancelEarlier(ShardBackupRequest request) {
         for (Task job : queue.tasks(ShardTask.typeOf(request)).toList()) {
             ShardBackupRequest other = requestOf(job);
             if (!job.state().isFinal()

@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.jobs.BackupRequestBody;
 import dev.outrigger.backup.internal.jobs.BackupRoutes;
 import dev.outrigger.backup.internal.jobs.ErrorMapping;
 import dev.outrigger.backup.internal.jobs.JobResponse;
-import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Request;
@@ -55,16 +54,14 @@ final class ShardRoutes {
 
     private ShardRoutes() {}
 
-    static List<Route> of(
-            ShardBackupHandler shardHandler, TaskQueue queue, JobResponse jobResponse, SidecarContext sidecar) {
+    static List<Route> of(ShardBackupHandler shardHandler, JobResponse jobResponse, SidecarContext sidecar) {
         return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/backup/shards")
                 .summary("Writes the shards of a backup that this member leads")
                 .describedBy(OPERATION)
-                .handledBy(ErrorMapping.wrap(request -> submit(request, shardHandler, queue, jobResponse))));
+                .handledBy(ErrorMapping.wrap(request -> submit(request, shardHandler, jobResponse))));
     }
 
-    private static Response submit(
-            Request request, ShardBackupHandler shardHandler, TaskQueue queue, JobResponse jobResponse)
+    private static Response submit(Request request, ShardBackupHandler shardHandler, JobResponse jobResponse)
             throws IOException, RejectedRequestException {
         ShardBackupRequest shardRequest =
                 ErrorMapping.parse(() -> ShardBackupRequest.of(BackupRequestBody.object(request)));
@@ -72,7 +69,7 @@ final class ShardRoutes {
         request.notes()
                 .operation("backup " + shardRequest.backup() + " of " + shardRequest.table())
                 .backend(shardRequest.location());
-        Task job = shardHandler.submit(shardRequest, queue);
+        Task job = shardHandler.submit(shardRequest);
         return jobResponse.accepted(job, BackupJson.job(shardRequest.backup(), job.id(), "running"));
     }
 }

@@ -1,16 +1,14 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.jobs.BackupMetrics;
+import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.store.StoreException;
@@ -23,7 +21,6 @@ import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 
 /**
  * Writes the requested shards of a backup for its coordinator, which can be this member, or rehearses their restore. There is only one
@@ -38,26 +35,14 @@ public final class ShardTask implements TaskHandler {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final BackupContext backupContext;
-    private final StoreAccess storeAccess;
+    private final JobServices services;
     private final ShardBackupHandler shardHandler;
     private final MemberRehearsal rehearsal;
-    private final BackupMetrics metrics;
-    private final Supplier<TaskQueue> queue;
 
-    ShardTask(
-            BackupContext context,
-            StoreAccess storeAccess,
-            ShardBackupHandler shardHandler,
-            MemberRehearsal rehearsal,
-            BackupMetrics metrics,
-            Supplier<TaskQueue> queue) {
-        this.queue = queue;
-        this.backupContext = context;
-        this.storeAccess = storeAccess;
+    ShardTask(JobServices services, ShardBackupHandler shardHandler, MemberRehearsal rehearsal) {
+        this.services = services;
         this.shardHandler = shardHandler;
         this.rehearsal = rehearsal;
-        this.metrics = metrics;
     }
 
     static String typeOf(ShardBackupRequest request) {
@@ -69,7 +54,7 @@ public final class ShardTask implements TaskHandler {
         ShardBackupRequest request = ShardBackupHandler.requestOf(context.task());
         // Stops the job when its coordinator does not renew the request.
         TaskControl control = new TaskControl(context, transfers(request), () -> shardHandler.isLeaseValid(request));
-        try (BackupRepository repository = storeAccess.open(request.location())) {
+        try (BackupRepository repository = services.repositories().open(request.location())) {
             return result(
                     request.rehearsal()
                             ? rehearsal.run(new RestoreId(context.task().id().value()), request, repository, control)
@@ -94,8 +79,8 @@ public final class ShardTask implements TaskHandler {
     private ShardBackupResult backUp(
             TaskContext context, ShardBackupRequest request, BackupRepository repository, TaskControl control)
             throws Exception {
-        ReusableShards earlier = ReusableShards.of(queue.get().tasks(TYPE), request);
-        AssignedShardBackup backup = new AssignedShardBackup(backupContext, request, repository, control, earlier);
+        ReusableShards earlier = ReusableShards.of(services.queue().tasks(TYPE), request);
+        AssignedShardBackup backup = new AssignedShardBackup(services.backup(), request, repository, control, earlier);
         try {
             return backup.run();
         } catch (Exception e) {
@@ -117,13 +102,15 @@ public final class ShardTask implements TaskHandler {
     }
 
     private TaskControl.Listener transfers(ShardBackupRequest request) {
-        return request.rehearsal() ? bytes -> {} : metrics.backup()::transferred;
+        return request.rehearsal()
+                ? TaskControl.Listener.NONE
+                : services.metrics().backup()::transferred;
     }
 
     /** Ends the task of a closing node as failed, so that the coordinator does not wait for its next start. */
     private TaskFailure stopped(JobStoppedException stop, TaskControl control, ShardBackupRequest request) {
         if (control.isCanceled()) {
-            throw control.rethrowAsTaskStop(stop);
+            throw stop;
         }
         return TaskFailure.terminal(
                 shardHandler.isLeaseValid(request) ? "the node closes" : "nobody asks for it any more");

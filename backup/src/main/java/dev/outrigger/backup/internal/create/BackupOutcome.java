@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -19,14 +20,13 @@ public record BackupOutcome(BackupId id, List<ManifestTable> tables, List<String
         return tables.isEmpty() ? "the node has no table" : "no table could be backed up";
     }
 
-    /** Returns {@code completed}, {@code partial}, or {@code failed} if every table failed. Then there is no backup. */
+    /** Returns how the backup has ended. If every table has failed, there is no backup. */
+    public JobOutcome outcome() {
+        return JobOutcome.of(tables, table -> table.status() == TableStatus.FAILED);
+    }
+
+    /** Returns the same as clients see it. */
     public String status() {
-        long completed = tables.stream()
-                .filter(table -> table.status() == TableStatus.COMPLETED)
-                .count();
-        if (completed == 0) {
-            return "failed";
-        }
-        return completed == tables.size() ? "completed" : "partial";
+        return outcome().label();
     }
 }

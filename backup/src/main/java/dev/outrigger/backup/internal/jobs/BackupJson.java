@@ -1,7 +1,9 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.restore.RestorePreview;
 import dev.outrigger.backup.internal.restore.RestoredTable;
@@ -21,6 +23,9 @@ public final class BackupJson {
 
     /** So that they leave room for the tables in the record of a job. */
     private static final int MAX_WARNINGS = 20;
+
+    /** The result of a job is bounded. */
+    static final int MAX_IDS = 500;
 
     private BackupJson() {}
 
@@ -46,9 +51,9 @@ public final class BackupJson {
                 id,
                 job,
                 tables.stream()
-                        .map(table -> new TableResult(table, "failed", reason, Optional.empty()))
+                        .map(table -> new TableResult(table, TableStatus.FAILED.label(), reason, Optional.empty()))
                         .toList(),
-                "failed",
+                JobOutcome.FAILED.label(),
                 reason.filter(text -> tables.isEmpty()),
                 List.of());
     }
@@ -191,5 +196,10 @@ public final class BackupJson {
         if (results.size() < tables) {
             json.field("omitted", tables - results.size());
         }
+    }
+
+    /** Returns the first ids, as clients know them. */
+    public static List<String> ids(List<BackupId> backups) {
+        return backups.stream().limit(MAX_IDS).map(BackupId::clientId).toList();
     }
 }

@@ -1,32 +1,21 @@
 package dev.outrigger.backup.internal.jobs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.maintenance.BackupPolicies;
-import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
-import dev.outrigger.backup.spi.PlanStore;
-import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.json.JsonFormatException;
-import dev.outrigger.json.JsonReader;
-import dev.outrigger.json.JsonWriter;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskHandler;
-import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
-import java.io.IOException;
-import java.time.DateTimeException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -47,7 +36,7 @@ import java.util.stream.Stream;
  * <p>The id of a scheduled backup is its time and four random bytes. So ids differ between nodes that share a location, and within one
  * second.
  */
-public final class BackupScheduler implements TaskHandler {
+public class BackupScheduler implements TaskHandler {
 
     public static final String TYPE = "schedule";
 
@@ -61,70 +50,16 @@ public final class BackupScheduler implements TaskHandler {
 
     private final BackupPolicies policies;
     private final InstantSource clock;
-    private final RandomGenerator random;
-    private final Optional<ClusterSchedule> clusterSchedule;
-    private final BackupMetrics metrics;
 
-    /** Set once, before the queue starts, because the queue and this handler need each other. */
-    private volatile Optional<Services> services = Optional.empty();
+    private final TaskQueue queue;
+    private final BackupService backups;
+    private final RandomGenerator random = new SecureRandom();
 
-    /** @param clusterSchedule shared by the members of a cluster; empty if the node is on its own */
-    public BackupScheduler(
-            BackupPolicies policies,
-            InstantSource clock,
-            RandomGenerator random,
-            Optional<ClusterSchedule> clusterSchedule,
-            BackupMetrics metrics) {
-        this.metrics = metrics;
-        this.clusterSchedule = clusterSchedule;
-        this.policies = policies;
-        this.clock = clock;
-        this.random = random;
-    }
-
-    /**
-     * The schedule that the members of a cluster share. When an interval is over, the first member that records the next run does the work.
-     * Uses the plan store, under names that are not restores, because it needs the same compare-and-set.
-     *
-     * @param store that all members use
-     * @param member the name of this member, for people
-     */
-    public record ClusterSchedule(PlanStore store, String member) {
-
-        private static final int NAME_DIGITS = 32;
-
-        private static RestoreId name(ScheduledJob job) {
-            String hash = Sha256.of(job.encode().getBytes(UTF_8)).hex();
-            return new RestoreId(RestorePlan.SCHEDULE_PREFIX + hash.substring(0, NAME_DIGITS));
-        }
-
-        private static Optional<Instant> parseLastRun(PlanStore.StoredPlan stored) {
-            try {
-                return Optional.of(
-                        Instant.parse(JsonReader.object(stored.content()).string("last_begun_at")));
-            } catch (JsonFormatException | DateTimeException e) {
-                return Optional.empty(); // Unreadable content is replaced by the next run.
-            }
-        }
-
-        /** Records a new run, and returns true, unless another member has recorded one since {@code last} was read. */
-        private boolean tryClaim(ScheduledJob job, Optional<PlanStore.StoredPlan> last, TaskId task, Instant now)
-                throws IOException {
-            long version = last.map(PlanStore.StoredPlan::version).orElse(PlanStore.ABSENT);
-            byte[] content = JsonWriter.object(json ->
-                    json.field("last_begun_at", now).field("member", member).field("task", task.value()));
-            return store.write(name(job), version, content).isPresent();
-        }
-    }
-
-    private record Services(TaskQueue queue, BackupService backups) {}
-
-    public void connect(TaskQueue queue, BackupService backups) {
-        services = Optional.of(new Services(queue, backups));
-    }
-
-    private TaskQueue queue() {
-        return services.orElseThrow().queue();
+    public BackupScheduler(JobServices services, BackupService backups) {
+        this.policies = services.policies();
+        this.clock = services.backup().clock();
+        this.queue = services.queue();
+        this.backups = backups;
     }
 
     /**
@@ -160,15 +95,15 @@ public final class BackupScheduler implements TaskHandler {
         Optional<ScheduledJob> job = ScheduledJob.decode(task.payload());
         Optional<Duration> latest = job.flatMap(known -> known.maxInterval(policies));
         if (latest.isPresent() && isInFuture(task.createdAt(), job.get())) {
-            queue().enqueue(TaskRequest.of(TYPE, task.payload()));
-            queue().cancel(task.id());
+            queue.enqueue(TaskRequest.of(TYPE, task.payload()));
+            queue.cancel(task.id());
         } else if (latest.isEmpty() || task.due().isAfter(clock.instant().plus(latest.get()))) {
-            queue().cancel(task.id());
+            queue.cancel(task.id());
         }
     }
 
     /** Tells whether the last run of a job lies in the future, and reports it. */
-    private boolean isInFuture(Instant last, ScheduledJob job) {
+    protected final boolean isInFuture(Instant last, ScheduledJob job) {
         boolean future = last.isAfter(clock.instant().plus(MAX_CLOCK_DIFFERENCE));
         if (future) {
             LOG.warn(
@@ -193,7 +128,7 @@ public final class BackupScheduler implements TaskHandler {
     public void scheduleRepair(Location location) {
         ScheduledJob job = new ScheduledJob(ScheduledJob.Kind.REPAIR, location);
         if (job.interval(policies).isPresent() && !isPending(job, this::isDue)) {
-            queue().enqueue(TaskRequest.of(TYPE, job.encode()));
+            queue.enqueue(TaskRequest.of(TYPE, job.encode()));
         }
     }
 
@@ -202,13 +137,13 @@ public final class BackupScheduler implements TaskHandler {
     }
 
     @Override
-    public TaskResult run(TaskContext context) throws TaskFailure {
+    public final TaskResult run(TaskContext context) throws TaskFailure {
         ScheduledJob job = ScheduledJob.decode(context.task().payload())
                 .orElseThrow(() -> TaskFailure.terminal("this is nothing that is done by the clock"));
         if (job.interval(policies).isEmpty()) {
             return TaskResult.none(); // The policy was removed.
         }
-        if (job.kind().isRecurring() && !mayRun(context, job)) {
+        if (job.kind().isRecurring() && !mayRun(context, job, clock.instant())) {
             return TaskResult.none();
         }
         switch (job.kind()) {
@@ -219,58 +154,10 @@ public final class BackupScheduler implements TaskHandler {
         return TaskResult.none();
     }
 
-    /**
-     * Schedules the next run, whatever the result of this one, and tells whether this run may start. In a cluster only one member may start
-     * it.
-     */
-    private boolean mayRun(TaskContext context, ScheduledJob job) throws TaskFailure {
-        Instant now = clock.instant();
-        if (clusterSchedule.isEmpty()) {
-            ensureNextScheduled(job, now);
-            return true;
-        }
-        if (context.saved().isPresent()) {
-            return true; // An earlier attempt has claimed the run.
-        }
-        try {
-            if (!tryClaimRun(clusterSchedule.get(), job, context.task().id(), now)) {
-                return false;
-            }
-        } catch (IOException e) {
-            if (!context.mayWait() && job.kind().makesBackup()) {
-                metrics.backup().recordEnd("failed", now);
-            }
-            throw TaskFailure.waiting("the plan store of the cluster does not answer", e);
-        } finally {
-            ensureNextScheduled(
-                    job, now); // Does nothing if a run is scheduled already. Does not depend on the register.
-        }
-        if (job.kind() == ScheduledJob.Kind.BACKUP) {
-            backupId(context);
-        } else {
-            context.save("begun");
-        }
+    /** Schedules the next run, whatever the result of this one, and tells whether this run may start. */
+    protected boolean mayRun(TaskContext context, ScheduledJob job, Instant now) throws TaskFailure {
+        ensureNextScheduled(job, now);
         return true;
-    }
-
-    /**
-     * Tells whether the interval of the whole cluster is over and this member has claimed the run. It is over, too, if the last run lies in
-     * the future. If the interval is not over, schedules the next run for its end.
-     */
-    private boolean tryClaimRun(ClusterSchedule members, ScheduledJob job, TaskId task, Instant now)
-            throws IOException {
-        Optional<PlanStore.StoredPlan> stored = members.store().read(ClusterSchedule.name(job));
-        if (stored.filter(run -> new String(run.content(), UTF_8).contains(task.value()))
-                .isPresent()) {
-            return true; // An earlier attempt has claimed the run, but the response was lost.
-        }
-        Optional<Instant> last = stored.flatMap(ClusterSchedule::parseLastRun);
-        Duration interval = job.interval(policies).orElseThrow();
-        if (last.isPresent() && last.get().plus(interval).isAfter(now) && !isInFuture(last.get(), job)) {
-            ensureNextScheduled(job, last.get());
-            return false;
-        }
-        return members.tryClaim(job, stored, task, now);
     }
 
     private void submitBackup(TaskContext context, Location location) {
@@ -279,11 +166,11 @@ public final class BackupScheduler implements TaskHandler {
             LOG.info("Skipped a scheduled backup at {}: another is pending or running", location);
             return;
         }
-        services.orElseThrow().backups().submitScheduled(id, location, policies.rule(location));
+        backups.submitScheduled(id, location, policies.rule(location));
     }
 
     /** Returns the same id in each attempt, so that no backup is submitted twice. */
-    private BackupId backupId(TaskContext context) {
+    protected final BackupId backupId(TaskContext context) {
         Optional<String> saved = context.saved();
         if (saved.isPresent()) {
             return new BackupId(saved.get());
@@ -305,24 +192,24 @@ public final class BackupScheduler implements TaskHandler {
     }
 
     private void submitOnce(String type, Location location) {
-        String request = MaintenanceRequest.all(location).encode();
+        String request = new MaintenanceRequest.All(location, false).encode();
         if (!isActive(type, task -> task.payload().equals(request))) {
-            queue().enqueue(TaskRequest.of(type, request));
+            queue.enqueue(TaskRequest.of(type, request));
         }
     }
 
     private boolean isActive(String type, Predicate<Task> which) {
-        return queue().tasks(type).anyMatch(task -> !task.state().isFinal() && which.test(task));
+        return queue.tasks(type).anyMatch(task -> !task.state().isFinal() && which.test(task));
     }
 
     /** @param last the time of the last run */
-    private void ensureNextScheduled(ScheduledJob job, Instant last) {
+    protected final void ensureNextScheduled(ScheduledJob job, Instant last) {
         Optional<Duration> interval = job.interval(policies);
         if (interval.isPresent() && !isPending(job, task -> !isDue(task))) {
             Duration latest = job.maxInterval(policies).orElseThrow();
             long jitter = latest.minus(interval.get()).toMillis();
             Instant due = last.plus(interval.get()).plusMillis(random.nextLong(jitter + 1));
-            queue().enqueue(TaskRequest.of(TYPE, job.encode()).due(due));
+            queue.enqueue(TaskRequest.of(TYPE, job.encode()).due(due));
         }
     }
 
@@ -333,7 +220,7 @@ public final class BackupScheduler implements TaskHandler {
     }
 
     private List<Task> pendingTasks() {
-        return queue().tasks(TYPE)
+        return queue.tasks(TYPE)
                 .filter(task -> task.state() == TaskState.PENDING)
                 .toList();
     }

@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -13,7 +13,6 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /** Submits backups: validates the request without side effects, and records the job. Safe for use by many threads. */
@@ -31,18 +29,12 @@ public final class BackupService {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final StoreAccess storeAccess;
-    private final TaskQueue queue;
-    private final BackupContext context;
-    private final Callable<List<TableName>> tables;
+    private final JobServices services;
+    private final TableWriter writer;
 
-    /** @param tables lists the tables that can be backed up, like {@link dev.outrigger.backup.spi.BackupSource#tables()} */
-    public BackupService(
-            BackupContext context, StoreAccess storeAccess, TaskQueue queue, Callable<List<TableName>> tables) {
-        this.tables = tables;
-        this.context = context;
-        this.storeAccess = storeAccess;
-        this.queue = queue;
+    public BackupService(JobServices services, TableWriter writer) {
+        this.services = services;
+        this.writer = writer;
     }
 
     /**
@@ -57,9 +49,9 @@ public final class BackupService {
     Task submit(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule)
             throws IOException, RejectedRequestException {
         BackupId unused;
-        try (BackupRepository repository = storeAccess.open(location)) {
+        try (BackupRepository repository = services.repositories().open(location)) {
             requireOutsideTables(location);
-            storeAccess.capabilities(repository);
+            services.repositories().capabilities(repository);
             if (isSubmitted(id, location)) {
                 throw conflict(id, "that is not being written", "wait for its job");
             }
@@ -79,7 +71,8 @@ public final class BackupService {
      * answer or refuses, the job waits or fails like any other.
      */
     void submitScheduled(BackupId id, Location location, Optional<RuleName> rule) {
-        if (queue.tasks(BackupTask.TYPE)
+        if (services.queue()
+                .tasks(BackupTask.TYPE)
                 .map(task -> BackupRequest.decode(task.payload()))
                 .noneMatch(request -> request.id().equals(id))) {
             enqueue(request(id, location, List.of(), rule));
@@ -91,18 +84,18 @@ public final class BackupService {
                         id,
                         location,
                         tables,
-                        context.newToken(),
-                        context.clock().instant(),
+                        services.backup().newToken(),
+                        services.backup().clock().instant(),
                         rule)
                 .encode();
     }
 
     private Task enqueue(byte[] request) {
-        return queue.enqueue(TaskRequest.of(BackupTask.TYPE, new String(request, UTF_8)));
+        return services.queue().enqueue(TaskRequest.of(BackupTask.TYPE, new String(request, UTF_8)));
     }
 
     private void requireOutsideTables(Location location) throws IOException, RejectedRequestException {
-        Optional<TableName> table = TableLayout.of(context.source()).tableAround(location);
+        Optional<TableName> table = TableLayout.of(services.backup().source()).tableAround(location);
         if (table.isPresent()) {
             throw new RejectedRequestException(
                     Reason.CONFLICT,
@@ -117,7 +110,7 @@ public final class BackupService {
         }
         Set<TableName> existing;
         try {
-            existing = Set.copyOf(tables.call());
+            existing = Set.copyOf(writer.tables(services.backup()));
         } catch (Exception e) {
             LOG.warn("The host cannot list its tables now; the job will find out whether {} exist", requested, e);
             return;
@@ -162,7 +155,8 @@ public final class BackupService {
 
     /** Tells whether this node has a pending or running job for the backup. Such a job may not have locked the id yet. */
     private boolean isSubmitted(BackupId id, Location location) {
-        return queue.tasks(BackupTask.TYPE)
+        return services.queue()
+                .tasks(BackupTask.TYPE)
                 .filter(task -> !task.state().isFinal())
                 .map(task -> BackupRequest.decode(task.payload()))
                 .anyMatch(request -> request.id().clientId().equals(id.clientId())
@@ -171,7 +165,8 @@ public final class BackupService {
 
     /** Returns the locations that recorded jobs of this node have written to. They may contain files of incomplete backups. */
     public Set<Location> locations() {
-        return queue.tasks(BackupTask.TYPE)
+        return services.queue()
+                .tasks(BackupTask.TYPE)
                 .map(task -> BackupRequest.decode(task.payload()).location())
                 .collect(Collectors.toSet());
     }

@@ -2,18 +2,12 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.maintenance.BackupEntry;
 import dev.outrigger.backup.internal.maintenance.BackupPage;
-import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.maintenance.EntryStatus;
-import dev.outrigger.backup.internal.maintenance.GcResult;
-import dev.outrigger.backup.internal.maintenance.RetentionRule;
-import dev.outrigger.backup.internal.maintenance.Scrub;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
-import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
 import java.time.Instant;
@@ -22,11 +16,6 @@ import java.util.Optional;
 
 /** Writes and reads the JSON documents about existing backups. */
 final class CatalogJson {
-
-    /** The result of a job is bounded. The log has the complete list. */
-    private static final int MAX_FINDINGS = 200;
-
-    private static final int MAX_IDS = 500;
 
     private static final ManifestCodec UNSIGNED = new ManifestCodec(ManifestSigner.NONE);
 
@@ -114,65 +103,20 @@ final class CatalogJson {
      * Returns a manifest, the last result of its verification, when a rule may delete the backup, and the restores that use it: {@code
      * {manifest, verification:{verified_at, node, …}|null, retention, restores:[…]}}.
      */
-    static byte[] backup(
-            Manifest manifest,
-            Optional<VerificationRecord> verification,
-            Optional<String> retention,
-            List<BackupMarker> restores) {
+    static byte[] backup(MaintenanceService.Details backup) {
         return JsonWriter.object(json -> {
-            json.encodedField("manifest", UNSIGNED.encode(manifest))
-                    .optionalObject("verification", verification, (fields, record) -> record.write(fields))
-                    .field("retention", retention.orElse(null));
-            writeRestores(json, restores);
+            json.encodedField("manifest", UNSIGNED.encode(backup.manifest()))
+                    .optionalObject("verification", backup.verification(), (fields, record) -> record.write(fields))
+                    .field("retention", backup.retention().orElse(null));
+            writeRestores(json, backup.restores());
         });
-    }
-
-    static void write(JsonWriter json, BackupVerifier.Verified verified) {
-        verified.result().write(json, MAX_FINDINGS);
-        json.field("stored", verified.stored());
-    }
-
-    static void write(JsonWriter json, Scrub.Result result) {
-        int maxFindings = MAX_FINDINGS / Math.max(1, Math.min(result.damaged().size(), MAX_FINDINGS));
-        json.field("backups", result.backups())
-                .field("fine", result.fine())
-                .field("missing", result.missing())
-                .field("corrupt", result.corrupt())
-                .objects(
-                        "damaged",
-                        result.damaged().stream().limit(MAX_FINDINGS).toList(),
-                        (fields, damaged) -> damaged.write(fields, maxFindings))
-                .field("stored", result.stored());
-    }
-
-    static void write(JsonWriter json, GcResult collected) {
-        json.strings("deleted", ids(collected.deleted()))
-                .strings("given_up", ids(collected.givenUp()))
-                .strings("left_alone", ids(collected.leftAlone()))
-                .field("files", collected.files())
-                .field("bytes", collected.bytes())
-                .field("aborted_uploads", collected.abortedUploads())
-                .field("orphans", collected.orphans());
-    }
-
-    /** Writes the backups that a rule or an operator has deleted, or would delete: {@code expired:[{backup_id, rule|null}]}. */
-    static void writeExpired(JsonWriter json, List<BackupId> expired, Optional<RetentionRule> rule) {
-        json.objects(
-                "expired",
-                expired.stream().limit(MAX_IDS).toList(),
-                (fields, id) -> fields.field("backup_id", id.clientId())
-                        .field("rule", rule.map(known -> known.name().value()).orElse(null)));
     }
 
     /** Returns the result of a declaration that a table was dropped: {@code {table, writer, backups:[…], retention}}. */
     static byte[] dropped(TableName table, WriterName writer, List<BackupId> copies) {
         return JsonWriter.object(json -> json.field("table", table.value())
                 .field("writer", writer.value())
-                .strings("backups", ids(copies))
+                .strings("backups", BackupJson.ids(copies))
                 .field("retention", "rules may delete the copies of the table in these backups"));
-    }
-
-    private static List<String> ids(List<BackupId> backups) {
-        return backups.stream().limit(MAX_IDS).map(BackupId::clientId).toList();
     }
 }

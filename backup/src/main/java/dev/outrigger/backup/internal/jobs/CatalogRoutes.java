@@ -251,7 +251,7 @@ public final class CatalogRoutes {
     }
 
     private Response get(Request request) throws IOException, RejectedRequestException {
-        return Response.json(200, maintenance.describe(id(request), location(request)));
+        return Response.json(200, CatalogJson.backup(maintenance.describe(id(request), location(request))));
     }
 
     /** Submits a job for one backup. */
@@ -300,10 +300,9 @@ public final class CatalogRoutes {
         Location location = bodyLocation(request);
         boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
-        maintenance.requireAllowed(location);
+
         request.notes().operation("gc").backend(location.toString());
-        return accepted(
-                maintenance.submitGc(new MaintenanceRequest(location, Optional.empty(), false, dryRun)), checked);
+        return accepted(maintenance.collectGarbage(location, dryRun), checked);
     }
 
     private Response deleteSelected(Request request) throws RejectedRequestException, IOException {

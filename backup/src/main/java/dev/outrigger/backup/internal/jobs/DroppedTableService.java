@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
@@ -10,7 +9,6 @@ import dev.outrigger.backup.internal.maintenance.DroppedTables;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
@@ -35,14 +33,10 @@ public final class DroppedTableService implements TaskHandler {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final BackupContext context;
-    private final RestoreTarget target;
-    private final StoreAccess storeAccess;
+    private final JobServices services;
 
-    public DroppedTableService(BackupContext context, RestoreTarget target, StoreAccess storeAccess) {
-        this.context = context;
-        this.target = target;
-        this.storeAccess = storeAccess;
+    public DroppedTableService(JobServices services) {
+        this.services = services;
     }
 
     /** Returns a task that declares a table of this node dropped. */
@@ -53,7 +47,7 @@ public final class DroppedTableService implements TaskHandler {
     }
 
     WriterName writer() {
-        return context.writer();
+        return services.backup().writer();
     }
 
     /**
@@ -65,9 +59,9 @@ public final class DroppedTableService implements TaskHandler {
      */
     List<BackupId> add(TableName table, WriterName writer, Location location)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = storeAccess.open(location)) {
-            return DroppedTables.add(context, repository, writer, table, () -> {
-                if (writer.equals(context.writer())) {
+        try (BackupRepository repository = services.repositories().open(location)) {
+            return DroppedTables.add(services.backup(), repository, writer, table, () -> {
+                if (writer.equals(services.backup().writer())) {
                     requireDropped(table);
                 }
             });
@@ -77,7 +71,7 @@ public final class DroppedTableService implements TaskHandler {
     private void requireDropped(TableName table) throws IOException, RejectedRequestException {
         boolean exists;
         try {
-            exists = target.exists(table);
+            exists = services.restore().target().exists(table);
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
             LOG.warn("The host cannot tell whether table {} exists", table, e);
@@ -96,7 +90,7 @@ public final class DroppedTableService implements TaskHandler {
      * @throws RejectedRequestException with {@code NOT_FOUND} if there is none
      */
     void remove(TableName table, WriterName writer, Location location) throws IOException, RejectedRequestException {
-        try (BackupRepository repository = storeAccess.open(location)) {
+        try (BackupRepository repository = services.repositories().open(location)) {
             if (!DroppedTables.remove(repository, writer, List.of(table))) {
                 throw new RejectedRequestException(
                         Reason.NOT_FOUND, "table: '" + table + "' (expected: one that was declared dropped)");
@@ -109,7 +103,7 @@ public final class DroppedTableService implements TaskHandler {
         JsonObject request = JsonReader.object(task.task().payload().getBytes(UTF_8));
         TableName table = new TableName(request.string("table"));
         try {
-            List<BackupId> copies = add(table, context.writer(), Location.parse(request.string("location")));
+            List<BackupId> copies = add(table, services.backup().writer(), Location.parse(request.string("location")));
             task.log("rules may delete the copies of table " + table + " in " + copies.size() + " backups");
         } catch (RejectedRequestException e) {
             if (e.reason() == Reason.UNUSABLE) {
@@ -117,7 +111,7 @@ public final class DroppedTableService implements TaskHandler {
             }
             task.log(String.valueOf(e.getMessage())); // It has no copies, or exists again.
         } catch (IOException e) {
-            throw TaskControl.failure(e);
+            throw JobAttempt.failure(e);
         }
         return TaskResult.none();
     }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
@@ -124,7 +125,7 @@ record EndedBackup(TaskId job, Instant at, String location, boolean allTables, K
     private static Optional<String> tableError(String outcome) {
         List<JsonObject> failed =
                 JsonReader.object(outcome.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES).objects("tables").stream()
-                        .filter(table -> !table.string("status").equals("completed"))
+                        .filter(table -> !table.string("status").equals(TableStatus.COMPLETED.label()))
                         .toList();
         return failed.stream()
                 .findFirst()

@@ -10,61 +10,69 @@ import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import java.util.Optional;
 
-/**
- * The payload of a maintenance task.
- *
- * @param location of the backups
- * @param backup one backup; empty for all at the location
- * @param unfinished whether to remove the files of an unfinished backup
- * @param selection the backups of a writer that an operator deletes
- * @param dryRun whether to count files without removing them
- * @param afterBackup whether a backup of this node has just ended, so that its own backups are enough if all were looked at lately
- */
-record MaintenanceRequest(
-        Location location,
-        Optional<BackupId> backup,
-        boolean unfinished,
-        Optional<BackupSelection> selection,
-        boolean dryRun,
-        boolean afterBackup) {
+/** The payload of a task that verifies, proves or removes backups. All kinds have the same fields in JSON. */
+public sealed interface MaintenanceRequest {
 
-    MaintenanceRequest(Location location, Optional<BackupId> backup, boolean unfinished, boolean dryRun) {
-        this(location, backup, unfinished, Optional.empty(), dryRun, false);
+    Location location();
+
+    /** Tells whether files are only counted, not removed. */
+    default boolean dryRun() {
+        return false;
     }
 
-    /** Returns a request for everything at a location. */
-    static MaintenanceRequest all(Location location) {
-        return new MaintenanceRequest(location, Optional.empty(), false, false);
+    /** Everything at a location. */
+    record All(Location location, boolean dryRun) implements MaintenanceRequest {}
+
+    /** A backup of this node has just ended. Its own backups are enough, if all were looked at lately. */
+    record AfterBackup(Location location) implements MaintenanceRequest {}
+
+    /** One backup. */
+    record One(Location location, BackupId id, boolean dryRun) implements MaintenanceRequest {}
+
+    /** An unfinished backup whose writer an operator declares dead. */
+    record Unfinished(Location location, BackupId id, boolean dryRun) implements MaintenanceRequest {}
+
+    /** The backups of a writer that an operator deletes. */
+    record Selected(Location location, BackupSelection backups, boolean dryRun) implements MaintenanceRequest {}
+
+    /** Returns the backup that the request names, if it names one. */
+    default Optional<BackupId> backup() {
+        if (this instanceof One one) {
+            return Optional.of(one.id());
+        }
+        return this instanceof Unfinished unfinished ? Optional.of(unfinished.id()) : Optional.empty();
     }
 
-    /** Returns a request to apply the rule of a location after a backup. */
-    static MaintenanceRequest afterBackup(Location location) {
-        return new MaintenanceRequest(location, Optional.empty(), false, Optional.empty(), false, true);
+    default Optional<BackupSelection> selection() {
+        return this instanceof Selected selected ? Optional.of(selected.backups()) : Optional.empty();
     }
 
-    static MaintenanceRequest of(Location location, BackupId backup) {
-        return new MaintenanceRequest(location, Optional.of(backup), false, false);
-    }
-
-    String encode() {
+    default String encode() {
         return new String(
-                JsonWriter.object(json -> json.field("location", location.toString())
-                        .field("backup_id", backup.map(BackupId::value).orElse(null))
-                        .field("unfinished", unfinished)
-                        .optionalObject("selection", selection, (fields, selected) -> selected.write(fields))
-                        .field("dry_run", dryRun)
-                        .field("after_backup", afterBackup)),
+                JsonWriter.object(json -> json.field("location", location().toString())
+                        .field("backup_id", backup().map(BackupId::value).orElse(null))
+                        .field("unfinished", this instanceof Unfinished)
+                        .optionalObject("selection", selection(), (fields, selected) -> selected.write(fields))
+                        .field("dry_run", dryRun())
+                        .field("after_backup", this instanceof AfterBackup)),
                 UTF_8);
     }
 
     static MaintenanceRequest decode(String record) {
         JsonObject json = JsonReader.object(record.getBytes(UTF_8));
-        return new MaintenanceRequest(
-                Location.parse(json.string("location")),
-                json.optionalString("backup_id").map(BackupId::new),
-                json.optionalBoolean("unfinished").orElse(false),
-                json.optionalObject("selection").map(BackupSelection::read),
-                json.optionalBoolean("dry_run").orElse(false),
-                json.optionalBoolean("after_backup").orElse(false));
+        Location location = Location.parse(json.string("location"));
+        boolean dryRun = json.optionalBoolean("dry_run").orElse(false);
+        if (json.has("backup_id")) {
+            BackupId id = new BackupId(json.string("backup_id"));
+            return json.optionalBoolean("unfinished").orElse(false)
+                    ? new Unfinished(location, id, dryRun)
+                    : new One(location, id, dryRun);
+        }
+        if (json.has("selection")) {
+            return new Selected(location, BackupSelection.read(json.object("selection")), dryRun);
+        }
+        return json.optionalBoolean("after_backup").orElse(false)
+                ? new AfterBackup(location)
+                : new All(location, dryRun);
     }
 }

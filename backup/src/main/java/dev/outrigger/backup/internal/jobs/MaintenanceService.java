@@ -1,14 +1,17 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.jobs.MaintenanceRequest.AfterBackup;
+import dev.outrigger.backup.internal.jobs.MaintenanceRequest.All;
+import dev.outrigger.backup.internal.jobs.MaintenanceRequest.One;
+import dev.outrigger.backup.internal.jobs.MaintenanceRequest.Selected;
+import dev.outrigger.backup.internal.jobs.MaintenanceRequest.Unfinished;
 import dev.outrigger.backup.internal.maintenance.BackupCatalog;
 import dev.outrigger.backup.internal.maintenance.BackupDeletion;
 import dev.outrigger.backup.internal.maintenance.BackupExpiration;
 import dev.outrigger.backup.internal.maintenance.BackupPage;
-import dev.outrigger.backup.internal.maintenance.BackupPolicies;
 import dev.outrigger.backup.internal.maintenance.BackupSelection;
 import dev.outrigger.backup.internal.maintenance.CatalogCache;
 import dev.outrigger.backup.internal.maintenance.GarbageCollection;
@@ -19,8 +22,9 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.restore.RehearsalSpace;
-import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.internal.restore.RestorePlanner;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
@@ -29,62 +33,63 @@ import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Lists, verifies and deletes existing backups. Safe for use by many threads. */
 public final class MaintenanceService {
 
     private static final Duration GC_DELAY = Duration.ofSeconds(30);
 
-    private final BackupContext context;
-    private final BackupPolicies policies;
-    private final StoreAccess storeAccess;
-    private final TaskQueue queue;
-    private final Predicate<BackupMarker> hasRestoreEnded;
-    private final RehearsalSpace rehearsalSpace;
-    private final CatalogCache cache;
+    /** When this process has last looked at all backups of a location, in nanoseconds. */
+    final Map<Location, Long> lastCollections = new ConcurrentHashMap<>();
 
-    /**
-     * @param cache shared with the garbage collection
-     * @param hasRestoreEnded tells whether a restore of this node has certainly ended
-     */
-    public MaintenanceService(
-            BackupContext context,
-            BackupPolicies policies,
-            StoreAccess storeAccess,
-            TaskQueue queue,
-            CatalogCache cache,
-            Predicate<BackupMarker> hasRestoreEnded,
-            RehearsalSpace rehearsalSpace) {
-        this.rehearsalSpace = rehearsalSpace;
-        this.cache = cache;
-        this.hasRestoreEnded = hasRestoreEnded;
-        this.context = context;
-        this.policies = policies;
-        this.storeAccess = storeAccess;
-        this.queue = queue;
+    private final JobServices services;
+    private final RestoreService restores;
+    private final RehearsalSpace rehearsalSpace;
+    private final CatalogCache cache = new CatalogCache();
+
+    /** @param rehearsedHere tells which shards this node rehearses */
+    public MaintenanceService(JobServices services, RestoreService restores, RestorePlanner.LocalShards rehearsedHere) {
+        this.services = services;
+        this.restores = restores;
+        this.rehearsalSpace = new RehearsalSpace(services.restore(), rehearsedHere);
     }
 
     BackupPage list(Location location, int limit, Optional<String> cursor)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = storeAccess.open(location)) {
-            return new BackupCatalog(context, policies.retention(location), repository, cache).list(limit, cursor);
+        try (BackupRepository repository = services.repositories().open(location)) {
+            return new BackupCatalog(services.backup(), services.policies().retention(location), repository, cache)
+                    .list(limit, cursor);
         }
     }
 
-    /** Returns all about one backup, as {@link CatalogJson#backup} writes it. */
-    byte[] describe(BackupId id, Location location) throws IOException, RejectedRequestException {
-        try (BackupRepository repository = storeAccess.open(location)) {
+    /**
+     * All about one backup.
+     *
+     * @param verification the valid result
+     * @param retention when a rule may delete the backup, for people; empty for backups of other writers
+     * @param restores that use the backup
+     */
+    public record Details(
+            Manifest manifest,
+            Optional<VerificationRecord> verification,
+            Optional<String> retention,
+            List<BackupMarker> restores) {}
+
+    Details describe(BackupId id, Location location) throws IOException, RejectedRequestException {
+        try (BackupRepository repository = services.repositories().open(location)) {
             Manifest manifest = repository.manifests().requireLatest(id);
             boolean isOwn = manifest.origin()
-                    .filter(origin -> origin.writer().equals(context.writer()))
+                    .filter(origin -> origin.writer().equals(services.backup().writer()))
                     .isPresent();
             Optional<String> retention = isOwn
-                    ? new BackupExpiration(context, repository, JobControl.NONE)
-                            .describe(manifest.id(), policies.retention(location))
+                    ? new BackupExpiration(services.backup(), repository, JobControl.NONE)
+                            .describe(manifest.id(), services.policies().retention(location))
                     : Optional.empty();
-            return CatalogJson.backup(
+            return new Details(
                     manifest,
                     repository.verifications().last(manifest.id()),
                     retention,
@@ -99,7 +104,7 @@ public final class MaintenanceService {
      *     it
      */
     void forgetRestore(BackupId id, RestoreId restore, Location location) throws IOException, RejectedRequestException {
-        try (BackupRepository repository = storeAccess.open(location)) {
+        try (BackupRepository repository = services.repositories().open(location)) {
             BackupMarkers markers = repository.markers();
             BackupMarker found = markers.restores(repository.manifests().latest(id)).stream()
                     .filter(marker -> marker.name().key().equals(restore.value()))
@@ -121,8 +126,10 @@ public final class MaintenanceService {
 
     /** Submits a job that reads every byte of a backup. */
     Task verify(BackupId id, Location location) throws IOException, RejectedRequestException {
-        try (BackupRepository repository = storeAccess.open(location)) {
-            return submit(VerifyTask.TYPE, repository.manifests().requireLatest(id), location);
+        try (BackupRepository repository = services.repositories().open(location)) {
+            return submit(
+                    VerifyTask.TYPE,
+                    new One(location, repository.manifests().requireLatest(id).id(), false));
         }
     }
 
@@ -132,16 +139,15 @@ public final class MaintenanceService {
      * @throws RejectedRequestException with {@code NO_SPACE} if it would fail for lack of space
      */
     Task prove(BackupId id, Location location) throws Exception {
-        try (BackupRepository repository = storeAccess.open(location)) {
+        try (BackupRepository repository = services.repositories().open(location)) {
             Manifest backup = repository.manifests().requireLatest(id);
             rehearsalSpace.require(backup, repository);
-            return submit(RehearsalTask.TYPE, backup, location);
+            return submit(RehearsalTask.TYPE, new One(location, backup.id(), false));
         }
     }
 
-    private Task submit(String type, Manifest backup, Location location) {
-        return queue.enqueue(TaskRequest.of(
-                type, MaintenanceRequest.of(location, backup.id()).encode()));
+    private Task submit(String type, MaintenanceRequest request) {
+        return services.queue().enqueue(TaskRequest.of(type, request.encode()));
     }
 
     /**
@@ -152,12 +158,12 @@ public final class MaintenanceService {
      */
     Task delete(BackupId id, Location location, boolean last, boolean dryRun)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = storeAccess.open(location)) {
+        try (BackupRepository repository = services.repositories().open(location)) {
             BackupId stored = repository.manifests().latest(id);
             BackupRepository changed = dryRun ? repository.dryRun() : repository;
-            new MarkerCleanup(context, changed, hasRestoreEnded, JobControl.NONE).removeEnded(stored);
-            new BackupDeletion(context, changed).begin(stored, last);
-            return submitGc(new MaintenanceRequest(location, Optional.of(stored), false, dryRun));
+            markerCleanup(changed, JobControl.NONE).removeEnded(stored);
+            new BackupDeletion(services.backup(), changed).begin(stored, last);
+            return submit(GcTask.TYPE, new One(location, stored, dryRun));
         }
     }
 
@@ -169,70 +175,75 @@ public final class MaintenanceService {
      */
     Task deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = storeAccess.open(location)) {
-            if (!own && selection.writer().equals(context.writer())) {
+        try (BackupRepository repository = services.repositories().open(location)) {
+            if (!own && selection.writer().equals(services.backup().writer())) {
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
                         "writer: '" + selection.writer()
                                 + "' is that of this node (expected: another one, or own=true)");
             }
             BackupSelection existing = selection.withEnd(repository.index().next(selection.writer()));
-            return submitGc(
-                    new MaintenanceRequest(location, Optional.empty(), false, Optional.of(existing), dryRun, false));
+            return submit(GcTask.TYPE, new Selected(location, existing, dryRun));
         }
     }
 
     /** Submits a job that removes the files of an unfinished backup whose writer is dead, for instance a writer on another node. */
     Task deleteUnfinished(BackupId id, Location location, boolean dryRun) throws IOException, RejectedRequestException {
-        try (BackupRepository repository = storeAccess.open(location)) {
+        try (BackupRepository repository = services.repositories().open(location)) {
             BackupId stored = repository.manifests().latest(id);
-            new GarbageCollection(context, repository, cache, this::writerState, JobControl.NONE)
-                    .requireUnfinished(stored);
-            return submitGc(new MaintenanceRequest(location, Optional.of(stored), true, dryRun));
+            collection(repository, JobControl.NONE).requireUnfinished(stored);
+            return submit(GcTask.TYPE, new Unfinished(location, stored, dryRun));
         }
     }
 
-    /** Throws an exception if a location is not below an allowed root. */
-    void requireAllowed(Location location) throws IOException, RejectedRequestException {
-        storeAccess.open(location).close();
+    /** Submits a garbage collection of a location that is below an allowed root. */
+    Task collectGarbage(Location location, boolean dryRun) throws IOException, RejectedRequestException {
+        services.repositories().open(location).close();
+        return submit(GcTask.TYPE, new All(location, dryRun));
     }
 
-    Task submitGc(MaintenanceRequest request) {
-        return queue.enqueue(TaskRequest.of(GcTask.TYPE, request.encode()));
+    GarbageCollection collection(BackupRepository repository, JobControl control) {
+        return new GarbageCollection(services.backup(), repository, cache, this::writerState, control);
+    }
+
+    MarkerCleanup markerCleanup(BackupRepository repository, JobControl control) {
+        return new MarkerCleanup(services.backup(), repository, restores::hasEnded, control);
     }
 
     /** Submits a garbage collection of a location, unless one is pending. */
     public void submitGcOnce(Location location) {
-        submitOnce(MaintenanceRequest.all(location).encode());
+        submitOnce(new All(location, false).encode());
     }
 
     /** Submits a job that applies the retention rule of a location after a backup, if there is one and no such job is pending. */
-    public void submitAfterBackup(Location location) {
-        if (policies.retention(location).isPresent()) {
-            submitOnce(MaintenanceRequest.afterBackup(location).encode());
+    void submitAfterBackup(Location location) {
+        if (services.policies().retention(location).isPresent()) {
+            submitOnce(new AfterBackup(location).encode());
         }
     }
 
     private void submitOnce(String request) {
-        boolean isPending = queue.tasks(GcTask.TYPE)
+        boolean isPending = services.queue()
+                .tasks(GcTask.TYPE)
                 .anyMatch(task ->
                         task.state() == TaskState.PENDING && task.payload().equals(request));
         if (!isPending) {
-            queue.enqueue(TaskRequest.of(GcTask.TYPE, request));
+            services.queue().enqueue(TaskRequest.of(GcTask.TYPE, request));
         }
     }
 
     /** Submits a garbage collection that starts after a delay, when the job that requests it has ended. */
-    public void submitGcLater(Location location) {
-        queue.enqueue(
-                TaskRequest.of(GcTask.TYPE, MaintenanceRequest.all(location).encode())
-                        .due(context.clock().instant().plus(GC_DELAY)));
+    void submitGcLater(Location location) {
+        services.queue()
+                .enqueue(TaskRequest.of(GcTask.TYPE, new All(location, false).encode())
+                        .due(services.backup().clock().instant().plus(GC_DELAY)));
     }
 
     /** Returns the state of a job of this node. */
-    public WriterState writerState(String jobId) {
+    private WriterState writerState(String jobId) {
         try {
-            return queue.find(new TaskId(jobId))
+            return services.queue()
+                    .find(new TaskId(jobId))
                     .map(task -> task.state().isFinal() ? WriterState.ENDED : WriterState.RUNNING)
                     .orElse(WriterState.UNKNOWN);
         } catch (IllegalArgumentException e) {

@@ -1,44 +1,33 @@
 package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.task.TaskContext;
-import dev.outrigger.task.TaskFailure;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 
-/** Base class of tasks that verify or delete backups at one location. Maps errors to task failures. */
-abstract class MaintenanceTask implements TaskHandler {
+/** An attempt at a job that verifies, proves or removes backups at one location. */
+abstract class MaintenanceTask extends JobAttempt {
 
-    final BackupContext backupContext;
-    final StoreAccess storeAccess;
+    final MaintenanceRequest request;
+    final BackupContext context;
+    final LocationSummary summary;
 
-    MaintenanceTask(BackupContext context, StoreAccess storeAccess) {
-        this.backupContext = context;
-        this.storeAccess = storeAccess;
+    MaintenanceTask(JobServices services, TaskContext task) {
+        super(services, new TaskControl(task, TaskControl.Listener.NONE));
+        this.request = MaintenanceRequest.decode(task.task().payload());
+        this.context = services.backup();
+        this.summary = services.metrics().at(request.location());
     }
 
-    abstract TaskResult run(MaintenanceRequest request, BackupRepository repository, TaskControl control)
-            throws IOException, RejectedRequestException;
+    /** @param repository changes nothing in a dry run */
+    abstract TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException;
 
     @Override
-    public final TaskResult run(TaskContext context) throws TaskFailure {
-        MaintenanceRequest request = MaintenanceRequest.decode(context.task().payload());
-        TaskControl control = new TaskControl(context, bytes -> {});
-        try (BackupRepository repository = storeAccess.open(request.location())) {
-            return run(request, request.dryRun() ? repository.dryRun() : repository, control);
-        } catch (JobStoppedException e) {
-            if (e.reason() == JobStoppedException.Reason.RESTORING) {
-                throw TaskFailure.waiting("a restore has priority; this job begins again after it", e);
-            }
-            throw control.rethrowAsTaskStop(e);
-        } catch (RejectedRequestException e) {
-            throw TaskFailure.terminal(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            throw TaskControl.failure(e);
+    protected final TaskResult attempt() throws IOException, RejectedRequestException {
+        try (BackupRepository repository = services.repositories().open(request.location())) {
+            return attempt(request.dryRun() ? repository.dryRun() : repository);
         }
     }
 }

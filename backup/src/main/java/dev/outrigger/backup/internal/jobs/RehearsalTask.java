@@ -1,11 +1,9 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.maintenance.WriterBackups;
@@ -19,12 +17,11 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.restore.BackupTable;
-import dev.outrigger.backup.internal.restore.TableRehearsal;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,7 +30,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /**
  * Proves that a backup can be restored: rehearses the restore of its tables, one at a time. If the host cannot open a table beside the live
@@ -46,29 +42,19 @@ public final class RehearsalTask extends MaintenanceTask {
 
     public static final String TYPE = "prove";
 
-    static final String BY_RESTORE = "restore";
-    static final String BY_READING = "reading";
+    public static final String BY_RESTORE = "restore";
+    public static final String BY_READING = "reading";
 
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final Rehearsal rehearsal;
-    private final RestoreProtection protection;
-    private final BackupMetrics metrics;
-    private final LongSupplier nanoTime;
 
-    /** @param nanoTime measures how long a rehearsal takes, whatever the clock shows */
-    public RehearsalTask(
-            BackupContext context,
-            Rehearsal rehearsal,
-            StoreAccess storeAccess,
-            RestoreProtection protection,
-            BackupMetrics metrics,
-            LongSupplier nanoTime) {
-        super(context, storeAccess);
+    /** The backup that the attempt has chosen. */
+    private Optional<BackupId> proving = Optional.empty();
+
+    public RehearsalTask(JobServices services, TaskContext task, Rehearsal rehearsal) {
+        super(services, task);
         this.rehearsal = rehearsal;
-        this.protection = protection;
-        this.metrics = metrics;
-        this.nanoTime = nanoTime;
     }
 
     /** Rehearses the restore of one table: on this node, or on all members of a cluster. Safe for use by many threads. */
@@ -86,12 +72,6 @@ public final class RehearsalTask extends MaintenanceTask {
         boolean run(
                 RestoreId id, BackupTable source, ManifestTable table, BackupRepository repository, JobControl control)
                 throws IOException, RejectedRequestException;
-
-        /** Returns a rehearsal of all shards on this node. */
-        static Rehearsal onThisNode(RestoreContext context) {
-            return (id, source, table, repository, control) ->
-                    new TableRehearsal(context, id, source, repository, control).run(table, table.shards());
-        }
     }
 
     /** Returns the job that has written a marker, if it is a rehearsal. */
@@ -102,77 +82,67 @@ public final class RehearsalTask extends MaintenanceTask {
     }
 
     @Override
-    TaskResult run(MaintenanceRequest request, BackupRepository repository, TaskControl control)
-            throws IOException, RejectedRequestException {
-        Optional<BackupId> id = request.backup().isPresent()
+    TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException {
+        proving = request.backup().isPresent()
                 ? request.backup()
-                : new WriterBackups(backupContext, repository, backupContext.writer()).newestGood();
-        if (id.isEmpty()) {
+                : new WriterBackups(context, repository, context.writer()).newestGood();
+        if (proving.isEmpty()) {
             control.log("there is no good backup to prove");
             return TaskResult.none();
         }
-        return run(request.location(), id.get(), repository, control);
-    }
-
-    private TaskResult run(Location location, BackupId id, BackupRepository repository, TaskControl control)
-            throws IOException, RejectedRequestException {
-        RestoreId restore = new RestoreId(control.job().value());
-        boolean ended = true;
         try {
             // The marker has a new name, because the removal of an earlier one may reach the store late.
-            protection.begin(repository, id, new RestoreId(backupContext.newToken()), Optional.of(control.job()));
-            return prove(location, manifest(id, repository), restore, repository, control);
+            services.protection()
+                    .begin(
+                            repository,
+                            proving.get(),
+                            new RestoreId(context.newToken()),
+                            Optional.of(control.task().id()));
+            Manifest backup = repository.manifests().requireLatest(proving.get());
+            RejectedRequestException.requireProduct(backup, context.product().name());
+            return prove(backup, repository);
         } catch (JobStoppedException e) {
-            ended = control.isLastAttempt(e);
-            if (ended && !control.isCanceled()) {
-                RejectedRequestException failure = new RejectedRequestException(
+            if (e.reason() == JobStoppedException.Reason.RESTORING && !control.mayWait() && !control.isCanceled()) {
+                throw new RejectedRequestException(
                         Reason.CONFLICT, "restores had priority for too long; prove the backup again after them");
-                recordFailure(id, failure);
-                throw failure;
             }
             throw e;
-        } catch (RejectedRequestException e) {
-            recordFailure(id, e);
-            throw e;
-        } catch (IOException | RuntimeException e) {
-            ended = control.isLastAttempt(e);
-            if (ended && !control.isCanceled()) {
-                recordFailure(id, e);
-            }
-            throw e;
-        } finally {
-            if (ended) {
-                protection.end(location, id, control.job());
-            }
         }
     }
 
-    private void recordFailure(BackupId id, Exception e) {
-        metrics.recordFailedRehearsal();
-        LOG.warn("Backup {} could not be proven. The node and its tables are not affected: {}", id, e.getMessage());
+    @Override
+    protected Optional<TaskResult> cleanUp(Throwable failure) {
+        if (proving.isPresent() && (failure instanceof RejectedRequestException || !control.isCanceled())) {
+            services.metrics().recordFailedRehearsal();
+            LOG.warn(
+                    "Backup {} could not be proven. The node and its tables are not affected: {}",
+                    proving.get(),
+                    failure.getMessage());
+        }
+        return Optional.empty();
     }
 
-    private Manifest manifest(BackupId id, BackupRepository repository) throws IOException, RejectedRequestException {
-        Manifest backup = repository.manifests().requireLatest(id);
-        RejectedRequestException.requireProduct(backup, backupContext.product().name());
-        return backup;
+    @Override
+    protected void ended() {
+        proving.ifPresent(id ->
+                services.protection().end(request.location(), id, control.task().id()));
     }
 
-    private TaskResult prove(
-            Location location, Manifest backup, RestoreId restore, BackupRepository repository, TaskControl control)
+    private TaskResult prove(Manifest backup, BackupRepository repository)
             throws IOException, RejectedRequestException {
-        long begin = nanoTime.getAsLong();
+        RestoreId restore = new RestoreId(control.task().id().value());
+        long begin = services.nanoTime().getAsLong();
         List<VerificationName> earlier = repository.verifications().of(backup.id());
-        BackupVerifier verifier = new BackupVerifier(backupContext, repository, control);
+        BackupVerifier verifier = new BackupVerifier(context, repository, control);
         long compared = 0;
-        List<ManifestTable> tables = restorable(smallestFirst(backup), control);
+        List<ManifestTable> tables = restorable(smallestFirst(backup));
         control.total(backup.rawBytes(), backup.shardCount());
         for (ManifestTable table : tables) {
             control.phase(
                     "table " + table.name(), table.rawBytes(), table.shards().size());
             BackupTable source = new BackupTable(backup.id(), table.name());
             if (!rehearsal.run(restore, source, table, repository, control)) {
-                return read(location, backup, verifier);
+                return read(backup, verifier);
             }
             long fingerprints = fingerprints(table, repository);
             compared += fingerprints;
@@ -181,21 +151,20 @@ public final class RehearsalTask extends MaintenanceTask {
         }
         CompletedRehearsal proven = new CompletedRehearsal(
                 backup.id(),
-                backupContext.clock().instant().truncatedTo(ChronoUnit.MILLIS),
-                Duration.ofNanos(nanoTime.getAsLong() - begin),
+                context.clock().instant().truncatedTo(ChronoUnit.MILLIS),
+                Duration.ofNanos(services.nanoTime().getAsLong() - begin),
                 backup.timestamp());
         if (verifier.recordRestore(backup, earlier)) {
             write(proven, repository);
         }
-        metrics.at(location).recordRehearsal(proven);
-        control.recordRate(metrics.at(location), true);
+        summary.recordRehearsal(proven);
+        control.recordRate(summary, true);
         return result(backup, BY_RESTORE, compared);
     }
 
     /** Returns the tables that a restore would not skip. Fails where that would fail, which shows only when it replaces a table. */
-    private List<ManifestTable> restorable(List<ManifestTable> tables, TaskControl control)
-            throws IOException, RejectedRequestException {
-        TableLayout layout = TableLayout.of(backupContext.source());
+    private List<ManifestTable> restorable(List<ManifestTable> tables) throws IOException, RejectedRequestException {
+        TableLayout layout = TableLayout.of(context.source());
         List<ManifestTable> restorable = new ArrayList<>();
         for (ManifestTable table : tables) {
             Optional<String> noTable = layout.whyNoTable(table.name());
@@ -214,7 +183,7 @@ public final class RehearsalTask extends MaintenanceTask {
 
     private void write(CompletedRehearsal proven, BackupRepository repository) {
         try {
-            proven.write(repository, backupContext.writer());
+            proven.write(repository, context.writer());
         } catch (IOException e) {
             LOG.warn("The metrics will not know after a restart that backup {} was proven", proven.backup(), e);
         }
@@ -239,10 +208,9 @@ public final class RehearsalTask extends MaintenanceTask {
                 .toList();
     }
 
-    private TaskResult read(Location location, Manifest backup, BackupVerifier verifier)
-            throws IOException, RejectedRequestException {
+    private TaskResult read(Manifest backup, BackupVerifier verifier) throws IOException, RejectedRequestException {
         VerificationResult result = verifier.verify(backup.id()).result();
-        metrics.at(location).recordVerified(result);
+        summary.recordVerified(result);
         if (!result.isFine()) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,

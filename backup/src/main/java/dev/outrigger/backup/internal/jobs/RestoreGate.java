@@ -26,7 +26,7 @@ public final class RestoreGate {
     }
 
     /** Closes the gate until the plans of restores are known. */
-    void closeUntilKnown() {
+    public void closeUntilKnown() {
         gate.close("the plans of restores have not been read yet");
     }
 
@@ -47,12 +47,12 @@ public final class RestoreGate {
     }
 
     /** Records which tables of a restore are missing, or may be missing. */
-    synchronized void track(RestoreId restore, Set<TableName> tables) {
+    public synchronized void track(RestoreId restore, Set<TableName> tables) {
         missingTables.put(restore, tables);
         updateGate();
     }
 
-    synchronized void release(RestoreId restore) {
+    public synchronized void release(RestoreId restore) {
         missingTables.remove(restore);
         updateGate();
     }

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestoredTable;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
@@ -76,8 +77,10 @@ public final class RestoreProtection {
     }
 
     /** Protects the backup again when an attempt of its job begins. If that is not possible, the log of the job or of the node says so. */
-    public void renew(String location, BackupId backup, RestoreId restore, TaskId job, JobControl control) {
-        try (BackupRepository repository = storeAccess.open(location)) {
+    public void renew(RestorePlan plan, TaskId job, JobControl control) {
+        BackupId backup = plan.backup();
+        RestoreId restore = plan.restore();
+        try (BackupRepository repository = storeAccess.open(plan.location())) {
             if (!begin(repository, backup, restore, Optional.of(job))) {
                 control.log("backup " + backup.clientId()
                         + " is not protected from deletion while it is restored: the location cannot be written");
@@ -89,19 +92,15 @@ public final class RestoreProtection {
         }
     }
 
-    /** Ends the protection. If that fails, the next garbage collection of this node does it. */
-    void end(String location, BackupId backup, RestoreId restore) {
-        end(location, backup, restore, List.of());
-    }
-
     /**
-     * Does the same after a restore. Tables that exist again do not count as dropped any more.
+     * Ends the protection. If that fails, the next garbage collection of this node does it. Tables that exist again do not count as dropped any
+     * more.
      *
      * @param tables the outcome of the restore
      */
     public void end(String location, BackupId backup, RestoreId restore, List<RestoredTable> tables) {
         List<TableName> restored = tables.stream()
-                .filter(table -> table.status().equals("completed"))
+                .filter(RestoredTable::isLive)
                 .map(RestoredTable::name)
                 .toList();
         try (BackupRepository repository = storeAccess.open(location)) {

@@ -2,64 +2,41 @@ package dev.outrigger.backup.internal.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.context.JobStoppedException;
-import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
-import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.restore.RestoreJob;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.restore.RestoredTable;
+import dev.outrigger.backup.internal.restore.TableState;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskStopException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs restores whose plans are stored.
- *
- * <p>The plan is removed after the outcome is recorded, so one of them always exists. The node is unready while tables are missing, from
- * the first attempt to the last.
+ * An attempt at the job of a restore whose plan is stored. A single node runs the plan in it, and the coordinator of a cluster follows the plan.
+ * Both end here in the same way. The plan is removed after the outcome is recorded, so one of them always exists.
  */
-public final class RestoreTask implements TaskHandler {
+public abstract class RestoreTask extends JobAttempt {
 
     public static final String TYPE = "restore";
 
-    /** The reason of a failure whose message is not for clients. */
-    public static final String UNEXPECTED = "it could not be done; the log has more";
-
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final String CANCELED = "canceled";
 
-    private final RestoreContext restoreContext;
-    private final RestorePlans plans;
-    private final StoreAccess storeAccess;
-    private final RestoreProtection protection;
-    private final RestoreGate restoreGate;
-    private final BackupMetrics metrics;
+    protected final RestoreId restore;
+    protected final RestorePlans plans;
 
-    public RestoreTask(
-            RestoreContext context,
-            StoreAccess storeAccess,
-            RestoreProtection protection,
-            RestoreGate restoreGate,
-            BackupMetrics metrics) {
-        this.restoreContext = context;
-        this.plans = new RestorePlans(context.plans());
-        this.storeAccess = storeAccess;
-        this.protection = protection;
-        this.restoreGate = restoreGate;
-        this.metrics = metrics;
+    protected RestoreTask(JobServices services, TaskControl control) {
+        super(services, control);
+        this.restore = new RestoreId(control.task().payload());
+        this.plans = services.plans();
     }
 
     /** Records a job for a restore whose plan is stored. */
@@ -74,137 +51,95 @@ public final class RestoreTask implements TaskHandler {
                 .toList();
     }
 
-    @Override
-    public TaskResult run(TaskContext context) throws TaskFailure {
-        RestoreId restore = new RestoreId(context.task().payload());
-        TaskControl control = new TaskControl(context, new Transfers());
-        boolean ended = true;
-        try {
-            Optional<RestorePlan> plan = plans.read(restore);
-            return plan.isPresent() ? attempt(context, control, plan.get()) : savedResult(context);
-        } catch (JobStoppedException e) {
-            ended = control.isCanceled();
-            throw control.rethrowAsTaskStop(e);
-        } catch (TaskStopException e) {
-            ended = false;
-            throw e;
-        } catch (IOException e) {
-            ended = control.isLastAttempt(e);
-            control.failIfCanceled(e, TaskControl.describe(e));
-            throw TaskControl.failure(e);
-        } catch (RuntimeException | Error e) {
-            ended = control.isLastAttempt(e);
-            control.failIfCanceled(e, UNEXPECTED);
-            throw e;
-        } finally {
-            if (ended) {
-                restoreGate.release(restore);
-            }
-        }
+    /**
+     * Settles all tables that are not live as failed.
+     *
+     * @param reason for people
+     * @return the plan afterwards; empty if there is none
+     */
+    protected abstract Optional<RestorePlan> abort(String reason) throws IOException, TaskFailure;
+
+    /** Protects the backup from deletion while this attempt runs. */
+    protected final void protect(RestorePlan plan) {
+        services.protection().renew(plan, control.task().id(), control);
     }
 
-    /** Shows the transfers in the metrics and the probes. */
-    private final class Transfers implements TaskControl.Listener {
-
-        @Override
-        public void transferred(long bytes) {
-            metrics.restore().transferred(bytes);
-        }
-
-        @Override
-        public void progress(long doneBytes, long totalBytes) {
-            restoreGate.progress(doneBytes, totalBytes);
-        }
-    }
-
-    private TaskResult attempt(TaskContext context, TaskControl control, RestorePlan plan)
-            throws IOException, TaskFailure {
-        RestoreJob job = new RestoreJob(restoreContext, plan.restore(), storeAccess);
-        try {
-            control.throwIfStopped();
-            restoreGate.track(plan.restore(), job.missingTables());
-            protection.renew(
-                    plan.location(),
-                    plan.backup(),
-                    plan.restore(),
-                    context.task().id(),
-                    control);
-            List<RestoredTable> tables = restoreTables(plan.restore(), control, job);
-            if (status(tables).equals("completed")) {
-                control.recordRate(metrics.at(Location.parse(plan.location())), true);
-            }
-            return ended(context, plan, tables);
-        } catch (JobStoppedException e) {
-            if (control.isCanceled()) {
-                return cancel(context, plan, job).orElseThrow(() -> e);
-            }
-            throw e;
-        }
-    }
-
-    /** Returns a result if the cancellation is too late for a table. So a job that ends as canceled has changed no table. */
-    private Optional<TaskResult> cancel(TaskContext context, RestorePlan plan, RestoreJob job)
-            throws IOException, TaskFailure {
-        List<RestoredTable> tables = job.abort(CANCELED);
-        if (tables.stream().anyMatch(RestoredTable::isLive)) {
-            return Optional.of(ended(context, plan, tables));
-        }
-        remove(plan, tables);
-        return Optional.empty();
-    }
-
-    /** Removes the plan last: if the process ends before, the next attempt repeats the rest. */
-    private void remove(RestorePlan plan, List<RestoredTable> outcome) throws IOException {
-        protection.end(plan.location(), plan.backup(), plan.restore(), outcome);
-        plans.remove(plan.restore());
-    }
-
-    /** Restores the tables. If the last attempt fails, tables that are not live are settled as failed and stay as they were. */
-    private static List<RestoredTable> restoreTables(RestoreId restore, TaskControl control, RestoreJob job)
-            throws IOException {
-        try {
-            return job.run(control);
-        } catch (JobStoppedException | TaskStopException e) {
-            throw e;
-        } catch (IOException | RuntimeException | Error e) {
-            if (control.isCanceled()) {
-                LOG.warn("Restore {} failed after it was canceled", restore, e);
-                throw new JobStoppedException(Reason.CANCELED);
-            }
-            if (!control.isLastAttempt(e)) {
-                throw e;
-            }
-            LOG.warn("Restore {} failed in its last attempt", restore, e);
-            return job.abort(e instanceof IOException io ? TaskControl.describe(io) : UNEXPECTED);
-        }
-    }
-
-    private TaskResult ended(TaskContext context, RestorePlan plan, List<RestoredTable> tables)
-            throws IOException, TaskFailure {
-        String status = status(tables);
+    /** Records the outcome, and returns it. */
+    protected final TaskResult end(RestorePlan plan, List<RestoredTable> tables) throws IOException, TaskFailure {
+        JobOutcome outcome = outcome(tables);
         String document =
-                new String(BackupJson.restore(Optional.of(context.task().id()), tables, status), UTF_8);
-        context.save(SavedOutcome.ended(document));
-        remove(plan, tables);
-        metrics.restore().recordEnd(status, context.task().createdAt());
+                new String(BackupJson.restore(Optional.of(control.task().id()), tables, outcome.label()), UTF_8);
+        control.save(SavedOutcome.ended(document));
+        release(plan, tables);
+        services.metrics().restore().recordEnd(outcome, control.task().createdAt());
         return result(document);
+    }
+
+    protected static JobOutcome outcome(List<RestoredTable> tables) {
+        return tables.isEmpty()
+                ? JobOutcome.COMPLETED
+                : JobOutcome.of(tables, table -> table.state() == TableState.FAILED);
+    }
+
+    /** Ends the protection of the backup. Removes the plan last: if the process ends before, the next attempt repeats the rest. */
+    protected void release(RestorePlan plan, List<RestoredTable> tables) throws IOException {
+        services.protection().end(plan.location(), plan.backup(), restore, tables);
+        plans.remove(restore);
+    }
+
+    /** A job ends as canceled only if it has changed no table. If the cancellation is too late for one, the job has a result. */
+    @Override
+    protected Optional<TaskResult> cleanUp(Throwable failure) throws IOException, TaskFailure {
+        boolean canceled = control.isCanceled();
+        if (!(failure instanceof JobStoppedException)) {
+            LOG.warn(
+                    canceled ? "Restore {} failed after it was canceled" : "Restore {} failed in its last attempt",
+                    restore,
+                    failure);
+        }
+        try {
+            Optional<RestorePlan> plan = abort(canceled ? "canceled" : reason(failure));
+            if (plan.isEmpty()) {
+                return Optional.of(savedResult());
+            }
+            List<RestoredTable> tables = plan.get().outcome();
+            if (canceled && tables.stream().noneMatch(RestoredTable::isLive)) {
+                release(plan.get(), tables);
+                throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
+            }
+            return Optional.of(end(plan.get(), tables));
+        } catch (IOException | RuntimeException | Error e) {
+            if (!(e instanceof JobStoppedException) && control.isCanceled()) {
+                throw canceledTooLate(reason(e), e);
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the failure of a canceled restore that cannot be settled. The queue would end it as canceled. */
+    protected static TaskFailure canceledTooLate(String reason, Throwable cause) {
+        return TaskFailure.terminal("canceled, but tables may be restored: " + reason, cause);
+    }
+
+    private static String reason(Throwable failure) {
+        return failure instanceof IOException io ? describe(io) : "it could not be done; the log has more";
     }
 
     /**
      * Returns the recorded outcome. Used if the process ended after the restore but before its task, or if a task of an ended restore runs
      * again.
      */
-    public static TaskResult savedResult(TaskContext context) throws TaskFailure {
-        return result(SavedOutcome.of(context.task())
+    protected final TaskResult savedResult() throws TaskFailure {
+        return result(SavedOutcome.of(control.task())
                 .document()
                 .orElseThrow(() -> TaskFailure.terminal(
                         "the plan of this restore is gone, or cannot be read; request the restore again")));
     }
 
-    public static TaskResult result(String document) throws TaskFailure {
+    private static TaskResult result(String document) throws TaskFailure {
         TaskResult result = new TaskResult(Optional.of(document));
         JsonObject outcome = result.object().orElseThrow();
-        if (outcome.string("status").equals("failed")) {
+        if (outcome.string("status").equals(JobOutcome.FAILED.label())) {
             throw TaskFailure.terminal("no table could be brought back: "
                     + outcome.objects("tables").stream()
                             .flatMap(table -> table.optionalString("error").stream())
@@ -212,14 +147,5 @@ public final class RestoreTask implements TaskHandler {
                             .orElse(""));
         }
         return result;
-    }
-
-    public static String status(List<RestoredTable> tables) {
-        boolean anyFailed = tables.stream().anyMatch(table -> table.status().equals("failed"));
-        boolean anyOther = tables.stream().anyMatch(table -> !table.status().equals("failed"));
-        if (!anyFailed) {
-            return "completed";
-        }
-        return anyOther ? "partial" : "failed";
     }
 }

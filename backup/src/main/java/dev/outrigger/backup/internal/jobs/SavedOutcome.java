@@ -33,9 +33,9 @@ public record SavedOutcome(boolean isConflict, Optional<String> document) {
     }
 
     /** Removes the data of an earlier attempt. */
-    static void clear(TaskContext context) {
-        if (context.saved().isPresent() && !of(context.task()).equals(NONE)) {
-            context.save("{}");
+    static void clear(TaskControl control) {
+        if (!of(control.task()).equals(NONE)) {
+            control.save("{}");
         }
     }
 

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * @param kind of the job
  * @param location of the backups
  */
-record ScheduledJob(Kind kind, Location location) {
+public record ScheduledJob(Kind kind, Location location) {
 
-    enum Kind {
+    public enum Kind {
         /** Makes a backup of all tables. */
         BACKUP,
         /** Makes an additional backup of all tables at once, because a backup is damaged. */
@@ -31,7 +31,7 @@ record ScheduledJob(Kind kind, Location location) {
             return this != REPAIR;
         }
 
-        boolean makesBackup() {
+        public boolean makesBackup() {
             return this == BACKUP || this == REPAIR;
         }
 
@@ -40,7 +40,7 @@ record ScheduledJob(Kind kind, Location location) {
         }
     }
 
-    String encode() {
+    public String encode() {
         return kind.label() + " " + location;
     }
 
@@ -58,7 +58,7 @@ record ScheduledJob(Kind kind, Location location) {
     }
 
     /** Returns the interval between two runs, if a policy has one. */
-    Optional<Duration> interval(BackupPolicies policies) {
+    public Optional<Duration> interval(BackupPolicies policies) {
         Optional<BackupPolicy> policy = policies.at(location);
         return switch (kind) {
             case BACKUP, REPAIR -> policy.flatMap(BackupPolicy::backupInterval);

@@ -3,20 +3,20 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
-import dev.outrigger.backup.internal.restore.UnknownTableStateException;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskCanceledException;
 import dev.outrigger.task.TaskContext;
-import dev.outrigger.task.TaskFailure;
-import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskLeaseLostException;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.task.TaskQueueClosingException;
-import java.io.IOException;
+import dev.outrigger.task.TaskStopException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Connects a job to its task in the queue. Safe for use by many threads. */
+/**
+ * Connects an attempt at a job to its task in the queue. Each request of the queue to stop becomes a {@link JobStoppedException}. Safe for use
+ * by many threads.
+ */
 public final class TaskControl implements JobControl {
 
     private static final int MAX_PHASE = 100;
@@ -30,6 +30,8 @@ public final class TaskControl implements JobControl {
     /** Receives the transfers of a job. Called by many threads. */
     @FunctionalInterface
     public interface Listener {
+
+        Listener NONE = bytes -> {};
 
         void transferred(long bytes);
 
@@ -57,14 +59,29 @@ public final class TaskControl implements JobControl {
         this.progress = new JobProgress(context.task().progress(), System::nanoTime);
     }
 
+    /** Returns the task as it was when the attempt began. */
+    public Task task() {
+        return context.task();
+    }
+
+    /** Tells whether the queue lets the job wait once more. */
+    boolean mayWait() {
+        return context.mayWait();
+    }
+
+    /** Stores a text for later attempts and waiting requests. */
+    public void save(String text) {
+        write(() -> context.save(text));
+    }
+
+    /** Publishes progress that the job has counted itself. */
+    public void progress(TaskProgress now) {
+        write(() -> context.progress(now));
+    }
+
     @Override
     public void total(long bytes, int shards) {
         report(() -> progress.total(bytes, shards));
-    }
-
-    /** Returns the id of the job. */
-    TaskId job() {
-        return context.task().id();
     }
 
     @Override
@@ -100,29 +117,19 @@ public final class TaskControl implements JobControl {
 
     @Override
     public void log(String line) {
-        try {
-            context.log(line);
-        } catch (TaskLeaseLostException e) {
-            throw new JobStoppedException(Reason.CLOSING);
-        }
+        write(() -> context.log(line));
     }
 
     @Override
     public void throwIfStopped() {
-        try {
-            context.throwIfStopping();
-        } catch (TaskCanceledException e) {
-            throw new JobStoppedException(Reason.CANCELED);
-        } catch (TaskQueueClosingException | TaskLeaseLostException e) {
-            throw new JobStoppedException(Reason.CLOSING); // Another attempt or another worker continues.
-        }
-        if (!valid.getAsBoolean()) {
-            throw new JobStoppedException(Reason.CLOSING);
+        Optional<Reason> request = stopRequest();
+        if (request.isPresent() || !valid.getAsBoolean()) {
+            throw new JobStoppedException(request.orElse(Reason.CLOSING));
         }
     }
 
     /** Records how fast this attempt has read a backup. Called when it has succeeded. */
-    void recordRate(LocationSummary location, boolean isRestore) {
+    public void recordRate(LocationSummary location, boolean isRestore) {
         long bytes;
         synchronized (progress) {
             bytes = progress.transferredBytes();
@@ -132,64 +139,17 @@ public final class TaskControl implements JobControl {
 
     /** Tells whether the job was canceled. */
     public boolean isCanceled() {
+        return stopRequest().equals(Optional.of(Reason.CANCELED));
+    }
+
+    private Optional<Reason> stopRequest() {
         try {
             context.throwIfStopping();
-            return false;
-        } catch (TaskCanceledException e) {
-            return true;
-        } catch (TaskQueueClosingException | TaskLeaseLostException e) {
-            return false;
+            return Optional.empty();
+        } catch (TaskStopException e) {
+            // Unless the job is canceled, another attempt or another worker continues it.
+            return Optional.of(e instanceof TaskCanceledException ? Reason.CANCELED : Reason.CLOSING);
         }
-    }
-
-    /**
-     * Returns the failure of an attempt whose store or disk failed. A job waits for a store that does not answer; if the store refuses, another
-     * attempt would fail too.
-     */
-    public static TaskFailure failure(IOException e) {
-        String error = describe(e);
-        if (e instanceof StoreException store) {
-            return store.isRefusal() ? TaskFailure.terminal(error, e) : TaskFailure.waiting(error, e);
-        }
-        return TaskFailure.retryable(error, e);
-    }
-
-    /** Fails a canceled restore whose attempt has failed. The queue would end it as canceled, which says that no table was changed. */
-    public void failIfCanceled(Throwable failure, String reason) throws TaskFailure {
-        if (isCanceled()) {
-            throw TaskFailure.terminal("canceled, but tables may be restored: " + reason, failure);
-        }
-    }
-
-    /** Returns the error of a job whose host, store or disk failed. Clients may read it. */
-    static String describe(IOException failure) {
-        return failure instanceof UnknownTableStateException
-                ? String.valueOf(failure.getMessage())
-                : StoreAccess.describe(failure);
-    }
-
-    /** Tells whether no attempt will follow if this one ends with a {@linkplain #failure failure} or an {@code Error}. */
-    boolean isLastAttempt(Throwable failure) {
-        if (failure instanceof JobStoppedException stop) {
-            return isCanceled() || (stop.reason() == Reason.RESTORING && !context.mayWait());
-        }
-        if (isCanceled()) {
-            return true;
-        }
-        if (failure instanceof StoreException store) {
-            return store.isRefusal() || !context.mayWait();
-        }
-        if (failure instanceof Error && !(failure instanceof OutOfMemoryError)) {
-            return true;
-        }
-        boolean waits = failure instanceof OutOfMemoryError && context.mayWait();
-        return !waits && context.task().attempts() >= context.task().maxAttempts();
-    }
-
-    /** Throws the exception with which the queue has asked the task to stop. Returns an exception to throw if the queue has not asked. */
-    public IllegalStateException rethrowAsTaskStop(JobStoppedException stop) {
-        context.throwIfStopping();
-        return new IllegalStateException("stopped without a request of the queue", stop);
     }
 
     /** Changes the progress and publishes it, in one order for all threads. */
@@ -198,11 +158,15 @@ public final class TaskControl implements JobControl {
             change.run();
             TaskProgress now = progress.report();
             listener.progress(now.doneBytes(), now.totalBytes().orElse(-1));
-            try {
-                context.progress(now);
-            } catch (TaskLeaseLostException e) {
-                throw new JobStoppedException(Reason.CLOSING);
-            }
+            progress(now);
+        }
+    }
+
+    private static void write(Runnable change) {
+        try {
+            change.run();
+        } catch (TaskLeaseLostException e) {
+            throw new JobStoppedException(Reason.CLOSING);
         }
     }
 }

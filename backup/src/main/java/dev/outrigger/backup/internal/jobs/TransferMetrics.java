@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
@@ -10,7 +11,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
@@ -25,9 +28,7 @@ public final class TransferMetrics {
 
     private final InstantSource clock;
     private final LongAdder bytes = new LongAdder();
-    private final List<StatusCounter> statusCounters = Stream.of("completed", "partial", "failed")
-            .map(status -> new StatusCounter(status, Labels.of("status", status), new LongAdder()))
-            .toList();
+    private final Map<JobOutcome, Long> ended = new ConcurrentHashMap<>();
     private final AtomicLong lastSuccessMillis = new AtomicLong(NEVER);
     private final AtomicLong lastDurationMillis = new AtomicLong();
 
@@ -35,24 +36,14 @@ public final class TransferMetrics {
         this.clock = clock;
     }
 
-    /** Counts the jobs that ended with a status. */
-    private record StatusCounter(String status, Labels labels, LongAdder count) {}
-
     public void transferred(long more) {
         bytes.add(more);
     }
 
-    /**
-     * Records the end of a job.
-     *
-     * @param status {@code completed}, {@code partial} or {@code failed}
-     * @param requestedAt when the job was requested
-     */
-    public void recordEnd(String status, Instant requestedAt) {
-        statusCounters.stream()
-                .filter(known -> known.status().equals(status))
-                .forEach(known -> known.count().increment());
-        updateLast(status, requestedAt, clock.instant());
+    /** Records the end of a job. */
+    public void recordEnd(JobOutcome outcome, Instant requestedAt) {
+        ended.merge(outcome, 1L, Long::sum);
+        updateLast(outcome.label(), requestedAt, clock.instant());
     }
 
     /** Reads the jobs of earlier processes, which are not counted. */
@@ -77,7 +68,7 @@ public final class TransferMetrics {
     }
 
     private void updateLast(String status, Instant requestedAt, Instant at) {
-        if (status.equals("completed")) {
+        if (status.equals(JobOutcome.COMPLETED.label())) {
             lastSuccessMillis.set(at.toEpochMilli());
             lastDurationMillis.set(Math.max(0, at.toEpochMilli() - requestedAt.toEpochMilli()));
         }
@@ -110,9 +101,9 @@ public final class TransferMetrics {
                         MetricType.COUNTER,
                         prefix + "_ended_total",
                         "Ended " + what + ", by status.",
-                        () -> statusCounters,
-                        StatusCounter::labels,
-                        each -> each.count().sum()),
+                        () -> List.of(JobOutcome.values()),
+                        outcome -> Labels.of("status", outcome.label()),
+                        outcome -> ended.getOrDefault(outcome, 0L)),
                 MetricFamily.gauge(
                         prefix + "_last_success_timestamp_seconds",
                         "End time of the latest of the completed " + what + "; 0 if this node knows none.",

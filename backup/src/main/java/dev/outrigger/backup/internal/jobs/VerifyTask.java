@@ -1,12 +1,13 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.maintenance.Scrub;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,50 +22,62 @@ public final class VerifyTask extends MaintenanceTask {
     /** The type of the tasks that verify all backups. */
     public static final String TYPE_OF_ALL = "scrub";
 
-    private final BackupMetrics metrics;
-    private final Consumer<Location> damageListener;
+    /** The result of a job is bounded. The log has the complete list. */
+    private static final int MAX_FINDINGS = 200;
 
-    /** @param damaged called once after the verification of all backups if there is new damage */
-    public VerifyTask(
-            BackupContext context, StoreAccess storeAccess, BackupMetrics metrics, Consumer<Location> damaged) {
-        super(context, storeAccess);
-        this.metrics = metrics;
-        this.damageListener = damaged;
+    private final Consumer<Location> repair;
+
+    /** @param repair called once after the verification of all backups if there is new damage */
+    public VerifyTask(JobServices services, TaskContext task, Consumer<Location> repair) {
+        super(services, task);
+        this.repair = repair;
     }
 
     @Override
-    TaskResult run(MaintenanceRequest request, BackupRepository repository, TaskControl control)
-            throws IOException, RejectedRequestException {
-        TaskResult result = request.backup().isPresent()
-                ? verify(request.backup().get(), request.location(), repository, control)
-                : verifyAll(request.location(), repository, control);
-        control.recordRate(metrics.at(request.location()), false);
+    TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException {
+        TaskResult result =
+                request instanceof MaintenanceRequest.One one ? verify(one.id(), repository) : verifyAll(repository);
+        control.recordRate(summary, false);
         return result;
     }
 
-    private TaskResult verify(BackupId backup, Location location, BackupRepository repository, TaskControl control)
+    private TaskResult verify(BackupId backup, BackupRepository repository)
             throws IOException, RejectedRequestException {
-        BackupVerifier verifier = new BackupVerifier(backupContext, repository, control);
+        BackupVerifier verifier = new BackupVerifier(context, repository, control);
         verifier.announceTotal(List.of(backup));
         BackupVerifier.Verified verified = verifier.verify(backup);
-        metrics.at(location).recordVerified(verified.result());
-        return TaskResult.of(json -> CatalogJson.write(json, verified));
+        summary.recordVerified(verified.result());
+        return TaskResult.of(json -> {
+            verified.result().write(json, MAX_FINDINGS);
+            json.field("stored", verified.stored());
+        });
     }
 
-    private TaskResult verifyAll(Location location, BackupRepository repository, TaskControl control)
-            throws IOException {
+    private TaskResult verifyAll(BackupRepository repository) throws IOException {
         List<BackupVerifier.Verified> verified = new ArrayList<>();
         try {
-            Scrub.Result result = new Scrub(backupContext, repository, verified::add, control).run();
-            metrics.at(location).recordAllVerified(result.damaged());
-            return TaskResult.of(json -> CatalogJson.write(json, result));
+            Scrub.Result result = new Scrub(context, repository, verified::add, control).run();
+            summary.recordAllVerified(result.damaged());
+            return TaskResult.of(json -> write(json, result));
         } finally {
-            // Also after a failure of the store: the next attempt finds the stored results, so this damage is not new
-            // to it.
-            verified.forEach(backup -> metrics.at(location).recordVerified(backup.result()));
+            // Also after a failure of the store: to the next attempt this damage is not new.
+            verified.forEach(backup -> summary.recordVerified(backup.result()));
             if (verified.stream().anyMatch(BackupVerifier.Verified::newDamage)) {
-                damageListener.accept(location);
+                JobServices.followUp(request.location(), repair);
             }
         }
+    }
+
+    private static void write(JsonWriter json, Scrub.Result result) {
+        int maxFindings = MAX_FINDINGS / Math.max(1, Math.min(result.damaged().size(), MAX_FINDINGS));
+        json.field("backups", result.backups())
+                .field("fine", result.fine())
+                .field("missing", result.missing())
+                .field("corrupt", result.corrupt())
+                .objects(
+                        "damaged",
+                        result.damaged().stream().limit(MAX_FINDINGS).toList(),
+                        (fields, damaged) -> damaged.write(fields, maxFindings))
+                .field("stored", result.stored());
     }
 }

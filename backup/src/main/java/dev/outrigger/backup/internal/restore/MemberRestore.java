@@ -47,16 +47,23 @@ public final class MemberRestore {
 
     private final RestoreContext context;
     private final NodeAddress self;
+    private final String errorPrefix;
     private final RestorePlans plans;
     private final BackupRepository.Opener repositories;
 
     /** The metadata of staged tables, so that they can be put in place even if the backup location is unavailable then. */
     private final Map<Staging, TableMetadata> metadataCache = new ConcurrentHashMap<>();
 
+    /** @param errorPrefix names the member in the error of a table */
     public MemberRestore(
-            RestoreContext context, NodeAddress self, RestorePlans plans, BackupRepository.Opener repositories) {
+            RestoreContext context,
+            NodeAddress self,
+            String errorPrefix,
+            RestorePlans plans,
+            BackupRepository.Opener repositories) {
         this.context = context;
         this.self = self;
+        this.errorPrefix = errorPrefix;
         this.plans = plans;
         this.repositories = repositories;
     }
@@ -83,7 +90,7 @@ public final class MemberRestore {
 
     private void fail(Staging key, String reason, Exception e) throws IOException {
         LOG.warn("Restore {}: table {} failed", key.restore(), key.table(), e);
-        String error = self.equals(RestorePlan.SINGLE_NODE) ? reason : "member " + self.value() + ": " + reason;
+        String error = errorPrefix + reason;
         plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.failed(error)));
     }
 

@@ -38,7 +38,7 @@ public final class RestoreJob {
         this.context = context;
         this.restore = restore;
         this.plans = new RestorePlans(context.plans());
-        this.member = new MemberRestore(context, RestorePlan.SINGLE_NODE, plans, repositories);
+        this.member = new MemberRestore(context, RestorePlan.SINGLE_NODE, "", plans, repositories);
     }
 
     private RestorePlan plan() throws IOException {
@@ -146,6 +146,11 @@ public final class RestoreJob {
      * @throws UnknownTableStateException if the host cannot tell whether a staged table is in place; nothing is removed
      */
     public List<RestoredTable> abort(String reason) throws IOException {
+        return abortPlan(reason).outcome();
+    }
+
+    /** Does the same, and returns the plan. */
+    public RestorePlan abortPlan(String reason) throws IOException {
         RestorePlan plan = plan();
         for (PlannedTable table : plan.tables()) {
             member.recordCommitted(plan, table);
@@ -161,6 +166,6 @@ public final class RestoreJob {
                 case STAGING, STAGED, SKIPPED -> {}
             }
         }
-        return aborted.outcome();
+        return aborted;
     }
 }

@@ -105,7 +105,9 @@ public record RestorePlan(
 
     /** Returns the current or expected outcome of each table. */
     public List<RestoredTable> outcome() {
-        return tables.stream().map(RestoredTable::of).toList();
+        return tables.stream()
+                .map(table -> new RestoredTable(table.target(), table.state(), table.error()))
+                .toList();
     }
 
     byte[] encode() {

@@ -75,7 +75,7 @@ public final class TaskQueue implements AutoCloseable {
                 eventLogs,
                 settings.historyLimit,
                 settings.kept);
-        this.types = new TaskTypes(settings.types);
+        this.types = settings.types;
         this.defaultExecutor = DaemonThreadPool.of("task", settings.workers);
         this.manualTicks = settings.executor.isPresent();
         Executor executor = settings.executor.orElse(defaultExecutor);
@@ -93,6 +93,11 @@ public final class TaskQueue implements AutoCloseable {
     /** Returns the builder of a queue. A process has one queue for a store. */
     public static TaskQueueBuilder builder(TaskStore store) {
         return new TaskQueueBuilder(store);
+    }
+
+    /** Adds a type as {@link TaskQueueBuilder#type} does, for a handler that needs the queue. Called before {@link #start}. */
+    public void addType(String name, TaskOptions options, TaskHandler handler) {
+        types.add(name, options, handler);
     }
 
     /**

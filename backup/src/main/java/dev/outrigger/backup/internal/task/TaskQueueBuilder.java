@@ -6,15 +6,12 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
-import dev.outrigger.task.internal.TaskType;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -29,7 +26,7 @@ import java.util.random.RandomGenerator;
 public final class TaskQueueBuilder {
 
     final TaskStore store;
-    final Map<String, TaskTypes.Entry> types = new TreeMap<>();
+    final TaskTypes types = new TaskTypes();
     int workers = 1;
     int maxPending = 10_000;
     int historyLimit = 1_000;
@@ -52,12 +49,7 @@ public final class TaskQueueBuilder {
      * @throws IllegalArgumentException if the name is malformed, reserved or in use
      */
     public TaskQueueBuilder type(String name, TaskOptions options, TaskHandler handler) {
-        String type = new TaskType(name).value();
-        TaskTypes.Entry entry =
-                new TaskTypes.Entry(requireNonNull(options, "options"), requireNonNull(handler, "handler"));
-        if (type.equals(TaskTypes.UNKNOWN) || types.putIfAbsent(type, entry) != null) {
-            throw new IllegalArgumentException("task type: '" + type + "' (expected: one that is not taken)");
-        }
+        types.add(name, options, handler);
         return this;
     }
 

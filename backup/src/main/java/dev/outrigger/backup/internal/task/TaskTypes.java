@@ -1,8 +1,11 @@
 package dev.outrigger.backup.internal.task;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
+import dev.outrigger.task.internal.TaskType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,17 +16,25 @@ final class TaskTypes {
     /** Counts all types without a handler, so that unexpected stored tasks create no new metrics. */
     static final String UNKNOWN = "unknown";
 
-    private final Map<String, Entry> entries;
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     private final Map<String, Long> completed = new ConcurrentHashMap<>();
     private final Map<String, Long> failed = new ConcurrentHashMap<>();
 
     record Entry(TaskOptions options, TaskHandler handler) {}
 
-    TaskTypes(Map<String, Entry> entries) {
-        this.entries = Map.copyOf(entries);
-        entries.keySet().forEach(type -> completed.put(type, 0L));
-        entries.keySet().forEach(type -> failed.put(type, 0L));
+    TaskTypes() {
         failed.put(UNKNOWN, 0L);
+    }
+
+    /** @throws IllegalArgumentException if the name is malformed, reserved or in use */
+    void add(String name, TaskOptions options, TaskHandler handler) {
+        String type = new TaskType(name).value();
+        Entry entry = new Entry(requireNonNull(options, "options"), requireNonNull(handler, "handler"));
+        if (type.equals(UNKNOWN) || entries.putIfAbsent(type, entry) != null) {
+            throw new IllegalArgumentException("task type: '" + type + "' (expected: one that is not taken)");
+        }
+        completed.put(type, 0L);
+        failed.put(type, 0L);
     }
 
     Optional<Entry> find(String type) {

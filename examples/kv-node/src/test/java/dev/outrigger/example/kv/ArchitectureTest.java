@@ -50,41 +50,42 @@ class ArchitectureTest {
                 backup.internal.maintenance backup.internal.manifest backup.internal.repository backup.internal.restore
             backup.internal.cluster: backup
             backup.internal.context: backup backup.internal.cluster backup.internal.create backup.internal.jobs backup.internal.maintenance \
-                backup.internal.repository backup.internal.restore
-            backup.internal.create: backup backup.internal.cluster backup.internal.jobs
+                backup.internal.node backup.internal.repository backup.internal.restore
+            backup.internal.create: backup backup.internal.cluster backup.internal.jobs backup.internal.node
             backup.internal.disk: backup.internal.archive backup.store
             backup.internal.host: backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create \
                 backup.internal.jobs backup.internal.restore
-            backup.internal.jobs: backup backup.internal.cluster
-            backup.internal.maintenance: backup backup.internal.jobs
+            backup.internal.jobs: backup backup.internal.cluster backup.internal.node
+            backup.internal.maintenance: backup backup.internal.cluster backup.internal.jobs
             backup.internal.manifest: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.repository backup.internal.restore
+                backup.internal.maintenance backup.internal.node backup.internal.repository backup.internal.restore
             backup.internal.names: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.jobs \
                 backup.internal.maintenance backup.internal.manifest backup.internal.repository backup.internal.restore
+            backup.internal.node: backup backup.internal.cluster
             backup.internal.repository: backup backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.restore
-            backup.internal.restore: backup backup.internal.cluster backup.internal.jobs
-            backup.internal.task: backup backup.internal.cluster backup.internal.jobs
+                backup.internal.maintenance backup.internal.node backup.internal.restore
+            backup.internal.restore: backup backup.internal.cluster backup.internal.jobs backup.internal.node
+            backup.internal.task: backup backup.internal.cluster backup.internal.jobs backup.internal.node
             backup.location: backup
             backup.peer: backup
             backup.spi: backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.context \
                 backup.internal.create backup.internal.host backup.internal.jobs backup.internal.maintenance backup.internal.manifest \
-                backup.internal.names backup.internal.repository backup.internal.restore backup.location backup.peer backup.store
+                backup.internal.names backup.internal.node backup.internal.repository backup.internal.restore backup.location backup.peer \
+                backup.store
             backup.store: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.host \
-                backup.internal.jobs backup.internal.maintenance backup.internal.manifest backup.internal.names backup.internal.repository \
-                backup.internal.restore backup.spi
+                backup.internal.jobs backup.internal.maintenance backup.internal.manifest backup.internal.names backup.internal.node \
+                backup.internal.repository backup.internal.restore backup.spi
             cluster: backup backup.internal.cluster backup.internal.restore backup.peer backup.spi cluster.internal netty ops ops.cluster \
                 ops.health
             cluster.internal: cluster netty ops.cluster ops.health
-            concurrent: backup backup.internal.cluster backup.internal.jobs backup.internal.task file.internal health.internal ops.health \
-                secrets
+            concurrent: backup.internal.cluster backup.internal.jobs backup.internal.task file.internal health.internal ops.health secrets
             file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
             file.internal: backup.directory backup.internal.restore backup.internal.task backup.store http.auth netty netty.internal.server \
                 netty.internal.tls ops.health secrets
             health: backup backup.internal.jobs cluster cluster.internal health.internal netty ops ops.admin ops.health
             health.internal: cluster.internal health netty ops.admin ops.cluster ops.health
-            http: backup backup.internal.cluster backup.internal.jobs http.auth http.internal netty netty.internal.dispatch \
-                netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.scrape
+            http: backup backup.internal.cluster backup.internal.jobs backup.internal.node http.auth http.internal netty \
+                netty.internal.dispatch netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.scrape
             http.auth: http netty
             http.internal: backup backup.internal.jobs http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health \
                 ops.scrape
@@ -93,8 +94,8 @@ class ArchitectureTest {
                 cluster.internal http http.internal openapi ops.admin ops.cluster ops.health ops.scrape schema secrets task
             library: backup netty
             log: accesslog backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.context \
-                backup.internal.create backup.internal.jobs backup.internal.maintenance backup.internal.restore backup.internal.task \
-                backup.store cluster.internal concurrent file.internal health.internal metrics metrics.internal netty \
+                backup.internal.create backup.internal.jobs backup.internal.maintenance backup.internal.node backup.internal.restore \
+                backup.internal.task backup.store cluster.internal concurrent file.internal health.internal metrics metrics.internal netty \
                 netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster ops.health ops.scrape secrets \
                 settings
             metrics: backup backup.internal.jobs metrics.internal netty ops ops.admin ops.cluster ops.health ops.scrape
@@ -105,8 +106,8 @@ class ArchitectureTest {
             netty.internal.server: netty
             netty.internal.tls: netty netty.internal.http1 netty.internal.server
             openapi: netty ops.admin
-            ops: backup backup.internal.cluster backup.internal.jobs library netty netty.internal.server ops.admin ops.cluster ops.health \
-                ops.scrape
+            ops: backup backup.internal.cluster backup.internal.jobs backup.internal.node library netty netty.internal.server ops.admin \
+                ops.cluster ops.health ops.scrape
             ops.admin: netty
             ops.cluster: netty
             ops.health: netty
@@ -116,7 +117,7 @@ class ArchitectureTest {
             settings: backup netty
             shard: cluster.internal health.internal netty ops.cluster ops.health
             shard.internal: backup.internal.manifest backup.spi cluster cluster.internal ops.cluster ops.health
-            task: backup backup.internal.cluster backup.internal.jobs backup.internal.task
+            task: backup backup.internal.cluster backup.internal.jobs backup.internal.node backup.internal.task
             task.internal: backup.internal.task task
             text: backup.internal.jobs file http.auth http.internal json netty netty.internal.tls ops.admin ops.cluster ops.health secrets \
                 settings

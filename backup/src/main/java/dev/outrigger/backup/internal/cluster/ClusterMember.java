@@ -1,0 +1,159 @@
+package dev.outrigger.backup.internal.cluster;
+
+import dev.outrigger.backup.internal.create.TableWriter;
+import dev.outrigger.backup.internal.jobs.BackupScheduler;
+import dev.outrigger.backup.internal.jobs.BackupService;
+import dev.outrigger.backup.internal.jobs.JobResponse;
+import dev.outrigger.backup.internal.jobs.JobServices;
+import dev.outrigger.backup.internal.jobs.LatestBackups;
+import dev.outrigger.backup.internal.jobs.RehearsalTask;
+import dev.outrigger.backup.internal.jobs.RestoreService;
+import dev.outrigger.backup.internal.jobs.RestoreTask;
+import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.node.Topology;
+import dev.outrigger.backup.internal.restore.RestorePlanner;
+import dev.outrigger.backup.spi.PeerAccess;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.concurrent.RepeatingThread;
+import dev.outrigger.http.Route;
+import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.task.TaskOptions;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/** A member of a cluster: creates and connects the parts of backup and restore that only a member needs. */
+public final class ClusterMember implements Topology {
+
+    /** The number of restores that are followed at the same time, each by a waiting thread. More restores can run. */
+    private static final int MAX_FOLLOWED_RESTORES = 4;
+
+    /** The members exchange their latest backups once in so many poll intervals: every 5 s. */
+    private static final int POLLS_PER_SHARING = 10;
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    /**
+     * The cluster that the node belongs to.
+     *
+     * @param peerClient sends requests to the other members
+     * @param pollInterval the time between two requests for the state of another member
+     * @param clock for leases, deadlines and backoffs; nobody can set it
+     */
+    public record Membership(
+            ShardPlacement placement,
+            PeerAccess peers,
+            PeerClient peerClient,
+            Duration pollInterval,
+            InstantSource clock)
+            implements Topology.Factory {
+
+        /** One task at a time writes shards for coordinators, and one rehearses their restore. */
+        @Override
+        public int workers() {
+            return 2 + MAX_FOLLOWED_RESTORES;
+        }
+
+        @Override
+        public Topology create(JobServices services, LatestBackups latest) {
+            return new ClusterMember(this, services, latest);
+        }
+    }
+
+    private final JobServices services;
+    private final ShardPlacement placement;
+    private final Duration pollInterval;
+    private final MemberRehearsal rehearsal;
+    private final ClusterRestores restores;
+    private final ShardBackupHandler shardHandler;
+    private final HttpMemberClient members;
+    private final ReconcilerThread reconcilerThread;
+    private final RepeatingThread latestSharing;
+
+    private ClusterMember(Membership cluster, JobServices services, LatestBackups latest) {
+        this.services = services;
+        this.placement = cluster.placement();
+        this.pollInterval = cluster.pollInterval();
+        this.rehearsal = new MemberRehearsal(services.restore(), placement);
+        this.restores = new ClusterRestores(services, placement, rehearsal::isRunning);
+        this.shardHandler = new ShardBackupHandler(
+                services, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
+        this.members = new HttpMemberClient(
+                placement,
+                cluster.peers(),
+                cluster.peerClient(),
+                services.queue(),
+                shardHandler,
+                cluster.clock(),
+                pollInterval);
+        this.reconcilerThread = new ReconcilerThread(
+                pollInterval.multipliedBy(2),
+                (staging, others) ->
+                        new Reconciler(services.restore(), placement, restores, staging, others, cluster.clock()));
+        this.latestSharing = latest.sharing(services.restore().plans(), pollInterval.multipliedBy(POLLS_PER_SHARING));
+    }
+
+    @Override
+    public TableWriter tableWriter() {
+        return ClusterTableBackup.writer(members);
+    }
+
+    /** Nobody: each member counts in its own metrics what it transfers. */
+    @Override
+    public TaskControl.Listener backupTransfers() {
+        return TaskControl.Listener.NONE;
+    }
+
+    @Override
+    public RehearsalTask.Rehearsal rehearsal() {
+        return new ClusterRehearsal(members, services.plans());
+    }
+
+    @Override
+    public RestorePlanner.LocalShards rehearsedShards() {
+        return (table, shard) -> placement.leader(table, shard).equals(Optional.of(placement.self()));
+    }
+
+    @Override
+    public RestoreService.Coordinator restores() {
+        return restores;
+    }
+
+    @Override
+    public BackupScheduler newScheduler(BackupService backups) {
+        return new ClusterScheduler(services, backups, placement.self());
+    }
+
+    /** Restore tasks only follow a restore. Several run at a time, so that none delays another. */
+    @Override
+    public void open(TaskOptions options) {
+        ShardTask shardTask = new ShardTask(services, shardHandler, rehearsal);
+        services.queue().addType(ShardTask.TYPE, options, shardTask);
+        services.queue().addType(ShardTask.REHEARSAL_TYPE, options, shardTask);
+        services.queue()
+                .addType(
+                        RestoreTask.TYPE,
+                        options.withCleanupOnCancel().concurrency(MAX_FOLLOWED_RESTORES),
+                        task -> new FollowRestoreTask(services, task, placement, pollInterval).run());
+        services.restoreGate().closeUntilKnown();
+    }
+
+    @Override
+    public List<Route> routes(JobResponse jobResponse, SidecarContext sidecar) {
+        members.adminPrefix(sidecar.adminPrefix());
+        return ShardRoutes.of(shardHandler, jobResponse, sidecar);
+    }
+
+    @Override
+    public void start() {
+        reconcilerThread.start();
+        latestSharing.start();
+    }
+
+    @Override
+    public void close() {
+        reconcilerThread.close();
+        latestSharing.stop(CLOSE_TIMEOUT);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.outrigger.backup.internal.jobs;
+
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.restore.UnknownTableStateException;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.task.TaskFailure;
+import dev.outrigger.task.TaskResult;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * One attempt at a job. This frame decides for all jobs whether another attempt follows, and what the queue is told.
+ *
+ * <pre>
+ *   attempt ──► result, or a failure of its own ───────────────────────────────► ended
+ *      └─ exception ──► canceled, or no attempt left? ── yes ──► cleanUp ──────► ended
+ *                                 └─ no ──► everything stays for the next attempt
+ * </pre>
+ *
+ * <p>Used by one thread, once.
+ */
+public abstract class JobAttempt {
+
+    protected final JobServices services;
+    protected final TaskControl control;
+
+    private boolean isLast = true;
+
+    protected JobAttempt(JobServices services, TaskControl control) {
+        this.services = services;
+        this.control = control;
+    }
+
+    /**
+     * Does the work.
+     *
+     * @throws TaskFailure if the job has failed, and nothing is left to clean up
+     * @throws RejectedRequestException if another attempt would fail too
+     */
+    protected abstract TaskResult attempt()
+            throws IOException, InterruptedException, RejectedRequestException, TaskFailure;
+
+    /**
+     * Undoes or settles the work of all attempts, after the last one has failed or was canceled.
+     *
+     * @return a result if the job has one all the same; otherwise it ends with the failure
+     */
+    protected Optional<TaskResult> cleanUp(Throwable failure) throws IOException, TaskFailure {
+        return Optional.empty();
+    }
+
+    /** Releases what the job holds from one attempt to the next. Called last, unless another attempt follows. */
+    protected void ended() {}
+
+    /** Runs the attempt. A {@link JobStoppedException} passes: the queue knows why it has asked the job to stop. */
+    public final TaskResult run() throws TaskFailure, InterruptedException {
+        try {
+            return attemptOrCleanUp();
+        } catch (JobStoppedException e) {
+            if (e.reason() == JobStoppedException.Reason.RESTORING) {
+                throw TaskFailure.waiting("a restore has priority; this job begins again after it", e);
+            }
+            throw e;
+        } catch (RejectedRequestException e) {
+            throw TaskFailure.terminal(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw failure(e);
+        } finally {
+            if (isLast) {
+                ended();
+            }
+        }
+    }
+
+    private TaskResult attemptOrCleanUp()
+            throws IOException, InterruptedException, RejectedRequestException, TaskFailure {
+        try {
+            return attempt();
+        } catch (IOException | InterruptedException | RejectedRequestException | RuntimeException | Error e) {
+            // Asked once: the queue leaves the cleanup to an attempt that has seen the cancellation.
+            isLast = control.isCanceled() || isFinal(e);
+            Optional<TaskResult> result = isLast ? tryCleanUp(e) : Optional.empty();
+            if (result.isEmpty()) {
+                throw e;
+            }
+            return result.get();
+        }
+    }
+
+    private Optional<TaskResult> tryCleanUp(Throwable failure) throws IOException, TaskFailure {
+        try {
+            return cleanUp(failure);
+        } catch (IOException | RuntimeException | Error e) {
+            isLast = isFinal(e);
+            throw e;
+        }
+    }
+
+    /** Tells whether the queue ends the job after a failure, unless it is canceled anyway. */
+    protected final boolean isFinal(Throwable failure) {
+        if (failure instanceof JobStoppedException stop) {
+            return stop.reason() == JobStoppedException.Reason.CANCELED;
+        }
+        if (failure instanceof StoreException store) {
+            return store.isRefusal() || !control.mayWait();
+        }
+        if (failure instanceof OutOfMemoryError && control.mayWait()) {
+            return false;
+        }
+        return failure instanceof RejectedRequestException
+                || (failure instanceof Error && !(failure instanceof OutOfMemoryError))
+                || control.task().attempts() >= control.task().maxAttempts();
+    }
+
+    /**
+     * Returns the failure of an attempt whose store or disk failed. A job waits for a store that does not answer; if the store refuses, another
+     * attempt would fail too.
+     */
+    static TaskFailure failure(IOException e) {
+        String error = describe(e);
+        if (e instanceof StoreException store) {
+            return store.isRefusal() ? TaskFailure.terminal(error, e) : TaskFailure.waiting(error, e);
+        }
+        return TaskFailure.retryable(error, e);
+    }
+
+    /** Returns the error of a job whose host, store or disk failed. Clients may read it. */
+    static String describe(IOException failure) {
+        return failure instanceof UnknownTableStateException
+                ? String.valueOf(failure.getMessage())
+                : StoreAccess.describe(failure);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.outrigger.backup.internal.jobs;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.maintenance.BackupPolicies;
+import dev.outrigger.backup.internal.restore.RestorePlans;
+import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.internal.task.TaskRefusedException;
+import dev.outrigger.backup.internal.task.TaskStoreException;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * What all jobs of a node, and the requests for them, work with.
+ *
+ * @param nanoTime measures how long something takes, whatever the clock shows
+ */
+public record JobServices(
+        BackupContext backup,
+        RestoreContext restore,
+        StoreAccess repositories,
+        TaskQueue queue,
+        BackupPolicies policies,
+        BackupMetrics metrics,
+        RestoreGate restoreGate,
+        LongSupplier nanoTime) {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    public RestorePlans plans() {
+        return new RestorePlans(restore.plans());
+    }
+
+    public RestoreProtection protection() {
+        return new RestoreProtection(backup, repositories);
+    }
+
+    /** Records the follow-up of an ended job. Its failure does not change the result of that job; the next start repeats the follow-up. */
+    public static void followUp(Location location, Consumer<Location> next) {
+        try {
+            next.accept(location);
+        } catch (TaskRefusedException | TaskStoreException e) {
+            LOG.warn("The follow-up task at {} could not be recorded", location, e);
+        }
+    }
+}

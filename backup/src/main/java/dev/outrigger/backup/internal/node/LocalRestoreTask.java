@@ -1,0 +1,67 @@
+package dev.outrigger.backup.internal.node;
+
+import dev.outrigger.backup.internal.context.JobOutcome;
+import dev.outrigger.backup.internal.jobs.JobServices;
+import dev.outrigger.backup.internal.jobs.RestoreTask;
+import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.restore.RestoreJob;
+import dev.outrigger.backup.internal.restore.RestorePlan;
+import dev.outrigger.backup.internal.restore.RestoredTable;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.task.TaskContext;
+import dev.outrigger.task.TaskFailure;
+import dev.outrigger.task.TaskResult;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the restore of a node that is on its own. The node is unready while tables are missing, from the first attempt to the last. */
+final class LocalRestoreTask extends RestoreTask {
+
+    private final RestoreJob job;
+
+    LocalRestoreTask(JobServices services, TaskContext task) {
+        super(services, new TaskControl(task, new Transfers(services)));
+        this.job = new RestoreJob(services.restore(), restore, services.repositories());
+    }
+
+    @Override
+    protected TaskResult attempt() throws IOException, TaskFailure {
+        Optional<RestorePlan> plan = plans.read(restore);
+        if (plan.isEmpty()) {
+            return savedResult();
+        }
+        control.throwIfStopped();
+        services.restoreGate().track(restore, job.missingTables());
+        protect(plan.get());
+        List<RestoredTable> tables = job.run(control);
+        if (outcome(tables) == JobOutcome.COMPLETED) {
+            control.recordRate(services.metrics().at(Location.parse(plan.get().location())), true);
+        }
+        return end(plan.get(), tables);
+    }
+
+    @Override
+    protected Optional<RestorePlan> abort(String reason) throws IOException {
+        return plans.read(restore).isPresent() ? Optional.of(job.abortPlan(reason)) : Optional.empty();
+    }
+
+    @Override
+    protected void ended() {
+        services.restoreGate().release(restore);
+    }
+
+    /** Shows the transfers in the metrics and the probes. */
+    private record Transfers(JobServices services) implements TaskControl.Listener {
+
+        @Override
+        public void transferred(long bytes) {
+            services.metrics().restore().transferred(bytes);
+        }
+
+        @Override
+        public void progress(long doneBytes, long totalBytes) {
+            services.restoreGate().progress(doneBytes, totalBytes);
+        }
+    }
+}

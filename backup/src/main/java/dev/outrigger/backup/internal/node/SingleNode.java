@@ -1,0 +1,154 @@
+package dev.outrigger.backup.internal.node;
+
+import dev.outrigger.backup.internal.create.LocalTableWriter;
+import dev.outrigger.backup.internal.create.TableWriter;
+import dev.outrigger.backup.internal.jobs.BackupScheduler;
+import dev.outrigger.backup.internal.jobs.BackupService;
+import dev.outrigger.backup.internal.jobs.JobServices;
+import dev.outrigger.backup.internal.jobs.RehearsalTask;
+import dev.outrigger.backup.internal.jobs.RestoreGate;
+import dev.outrigger.backup.internal.jobs.RestoreService;
+import dev.outrigger.backup.internal.jobs.RestoreTask;
+import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.restore.OrphanedStaging;
+import dev.outrigger.backup.internal.restore.RestoreJob;
+import dev.outrigger.backup.internal.restore.RestorePlan;
+import dev.outrigger.backup.internal.restore.RestorePlanner;
+import dev.outrigger.backup.internal.restore.RestorePlans;
+import dev.outrigger.backup.internal.restore.TableRehearsal;
+import dev.outrigger.backup.internal.restore.UnknownTableStateException;
+import dev.outrigger.backup.internal.task.TaskRefusedException;
+import dev.outrigger.backup.internal.task.TaskStoreException;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskOptions;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** A node that is on its own: it has all shards, and decides alone. */
+public final class SingleNode implements Topology, RestoreService.Coordinator {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final JobServices services;
+    private final RestorePlans plans;
+    private final RestoreGate restoreGate;
+
+    public SingleNode(JobServices services) {
+        this.services = services;
+        this.plans = services.plans();
+        this.restoreGate = services.restoreGate();
+    }
+
+    @Override
+    public TableWriter tableWriter() {
+        return new LocalTableWriter();
+    }
+
+    @Override
+    public TaskControl.Listener backupTransfers() {
+        return services.metrics().backup()::transferred;
+    }
+
+    @Override
+    public RehearsalTask.Rehearsal rehearsal() {
+        return (id, source, table, repository, control) ->
+                new TableRehearsal(services.restore(), id, source, repository, control).run(table, table.shards());
+    }
+
+    @Override
+    public RestorePlanner.LocalShards rehearsedShards() {
+        return this;
+    }
+
+    @Override
+    public RestoreService.Coordinator restores() {
+        return this;
+    }
+
+    @Override
+    public BackupScheduler newScheduler(BackupService backups) {
+        return new BackupScheduler(services, backups);
+    }
+
+    @Override
+    public boolean isHere(TableName target, int shard) {
+        return true;
+    }
+
+    @Override
+    public Task submit(RestorePlan plan) throws IOException {
+        try {
+            plans.create(plan);
+            return RestoreTask.enqueue(services.queue(), plan.restore());
+        } catch (IOException | RuntimeException e) {
+            plans.remove(plan.restore(), e);
+            throw e;
+        }
+    }
+
+    @Override
+    public void open(TaskOptions options) {
+        services.queue()
+                .addType(
+                        RestoreTask.TYPE,
+                        options.withCleanupOnCancel(),
+                        task -> new LocalRestoreTask(services, task).run());
+        try {
+            plans.list().plans().forEach(plan -> restoreGate.track(plan.restore(), plan.pendingTables()));
+        } catch (IOException e) {
+            LOG.warn("The plans of restores cannot be read yet", e);
+        }
+    }
+
+    /** Removes staged files without a plan, settles plans whose jobs have ended, and creates missing jobs. */
+    @Override
+    public void start() {
+        try {
+            RestorePlans.Listing found = plans.list();
+            Set<RestoreId> planned = new HashSet<>(found.unreadable());
+            found.plans().forEach(plan -> planned.add(plan.restore()));
+            OrphanedStaging.remove(services.restore().target(), planned::contains);
+            for (RestorePlan plan : found.plans()) {
+                recover(plan);
+            }
+        } catch (IOException | TaskRefusedException | TaskStoreException e) {
+            LOG.error("Restores of the last process cannot continue now; the next start tries again", e);
+        }
+    }
+
+    private void recover(RestorePlan plan) throws IOException {
+        RestoreId restore = plan.restore();
+        RestoreJob job = new RestoreJob(services.restore(), restore, services.repositories());
+        List<Task> tasks = RestoreTask.jobs(services.queue(), restore);
+        if (tasks.isEmpty() || tasks.stream().anyMatch(SingleNode::willRunAgain)) {
+            restoreGate.track(restore, job.missingTables());
+            if (tasks.isEmpty()) {
+                // The process ended between storing the plan and recording the job.
+                RestoreTask.enqueue(services.queue(), restore);
+            }
+        } else {
+            LOG.warn("The job of restore {} has ended before all tables were settled; aborting the restore", restore);
+            try {
+                job.abort("the job has ended");
+                plans.remove(restore);
+            } catch (UnknownTableStateException e) {
+                LOG.warn("Restore {} cannot be aborted now; the next start tries again", restore, e);
+            }
+            restoreGate.release(restore);
+        }
+    }
+
+    /** Tells whether the queue will run a job again. It does not run a job that has used all its attempts. */
+    private static boolean willRunAgain(Task job) {
+        return switch (job.state()) {
+            case PENDING -> true;
+            case RUNNING -> job.attempts() < job.maxAttempts() || job.cancelRequested();
+            case COMPLETED, FAILED, CANCELED -> false;
+        };
+    }
+}

@@ -1,0 +1,63 @@
+package dev.outrigger.backup.internal.node;
+
+import dev.outrigger.backup.internal.create.TableWriter;
+import dev.outrigger.backup.internal.jobs.BackupScheduler;
+import dev.outrigger.backup.internal.jobs.BackupService;
+import dev.outrigger.backup.internal.jobs.JobResponse;
+import dev.outrigger.backup.internal.jobs.JobServices;
+import dev.outrigger.backup.internal.jobs.LatestBackups;
+import dev.outrigger.backup.internal.jobs.RehearsalTask;
+import dev.outrigger.backup.internal.jobs.RestoreService;
+import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.restore.RestorePlanner;
+import dev.outrigger.http.Route;
+import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.task.TaskOptions;
+import java.util.List;
+
+/** All that differs between a node on its own and a member of a cluster. It is chosen once; no other code asks which of them this node is. */
+public interface Topology {
+
+    /** Creates the topology of a node. */
+    @FunctionalInterface
+    interface Factory {
+
+        /** Returns how many workers its tasks need beyond those of a single node. */
+        default int workers() {
+            return 0;
+        }
+
+        Topology create(JobServices services, LatestBackups latest);
+    }
+
+    TableWriter tableWriter();
+
+    /** Returns who counts what the job of a backup reports as transferred. */
+    TaskControl.Listener backupTransfers();
+
+    RehearsalTask.Rehearsal rehearsal();
+
+    /** Tells which shards this node rehearses. */
+    RestorePlanner.LocalShards rehearsedShards();
+
+    RestoreService.Coordinator restores();
+
+    BackupScheduler newScheduler(BackupService backups);
+
+    /**
+     * Adds the task types of restores and of members to the queue. Closes the readiness gate for tables that restores may have to bring back.
+     * Called before probes are answered, when the host cannot be asked for its tables yet.
+     */
+    void open(TaskOptions options);
+
+    /** Returns the routes that other members call. */
+    default List<Route> routes(JobResponse jobResponse, SidecarContext sidecar) {
+        return List.of();
+    }
+
+    /** Continues the restores of the last process. Called before the queue starts. */
+    void start();
+
+    /** Stops all threads. */
+    default void close() {}
+}
