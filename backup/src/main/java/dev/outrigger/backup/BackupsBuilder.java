@@ -7,15 +7,15 @@ import dev.outrigger.backup.internal.archive.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.cluster.ClusterMember;
 import dev.outrigger.backup.internal.cluster.PeerClient;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;
-import dev.outrigger.backup.internal.jobs.JobStores;
-import dev.outrigger.backup.internal.jobs.StoreAccess;
-import dev.outrigger.backup.internal.maintenance.BackupPolicies;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.SigningKey;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.node.SingleNode;
 import dev.outrigger.backup.internal.node.Topology;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.PeerAccess;
@@ -76,7 +76,7 @@ public final class BackupsBuilder {
     private Optional<PeerClient> peerClient = Optional.empty();
     private Duration pollInterval = Duration.ofMillis(500);
     TaskOptions taskOptions = TaskOptions.defaults();
-    Optional<StoreAccess.StoreOpener> opener = Optional.empty();
+    Optional<Repositories.StoreOpener> opener = Optional.empty();
     private Optional<SigningKey> signingKey = Optional.empty();
     private boolean unsignedAccepted;
     boolean unconditionalAllowed;
@@ -298,7 +298,7 @@ public final class BackupsBuilder {
     }
 
     /** Replaces how stores are opened, for tests. */
-    BackupsBuilder opener(StoreAccess.StoreOpener newOpener) {
+    BackupsBuilder opener(Repositories.StoreOpener newOpener) {
         opener = Optional.of(newOpener);
         return this;
     }

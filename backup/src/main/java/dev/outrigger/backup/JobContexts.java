@@ -3,17 +3,17 @@ package dev.outrigger.backup;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
-import dev.outrigger.backup.internal.jobs.BackupMetrics;
 import dev.outrigger.backup.internal.jobs.BackupTask;
 import dev.outrigger.backup.internal.jobs.DamageReporter;
 import dev.outrigger.backup.internal.jobs.JobServices;
-import dev.outrigger.backup.internal.jobs.JobStores;
 import dev.outrigger.backup.internal.jobs.LegacyDamage;
 import dev.outrigger.backup.internal.jobs.RestoreGate;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
-import dev.outrigger.backup.internal.jobs.StoreAccess;
+import dev.outrigger.backup.internal.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.repository.ObjectStores;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.task.TaskQueue;
-import dev.outrigger.backup.store.ObjectStores;
 import java.security.SecureRandom;
 import java.util.UUID;
 
@@ -39,7 +39,7 @@ final class JobContexts {
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         LegacyDamage legacyDamage = new LegacyDamage(backup);
         legacyDamage.readHistory(queue);
-        StoreAccess repositories = new StoreAccess(
+        Repositories repositories = new Repositories(
                 settings.opener.orElse(stores::open),
                 settings.signer(),
                 legacyDamage::store,

@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.jobs.JobStores;
+import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;

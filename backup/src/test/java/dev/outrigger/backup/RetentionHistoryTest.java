@@ -6,12 +6,12 @@ import static dev.outrigger.backup.TestNode.json;
 import static dev.outrigger.backup.TestNode.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStores;
 import dev.outrigger.http.Method;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * to the disk, and linked to its final name. The link fails if the name is taken. Then the directory is forced to the disk. Links at an
  * object's name are not followed. Each operation resolves the directory again and checks it against the roots.
  */
-final class DirectoryStore implements ObjectStore {
+public final class DirectoryStore implements ObjectStore {
 
     /** How many names a listing keeps: at most a sixteenth of the heap. The directory is read again for each such part. */
     private static final int NAMES_IN_MEMORY =
@@ -38,7 +38,7 @@ final class DirectoryStore implements ObjectStore {
     private final FileLocation location;
     private final AllowedLocations allowedLocations;
 
-    DirectoryStore(FileLocation location, AllowedLocations roots) {
+    public DirectoryStore(FileLocation location, AllowedLocations roots) {
         this.location = location;
         this.allowedLocations = roots;
     }

@@ -11,10 +11,10 @@ import java.nio.file.Path;
  *
  * <p>An upload has a limited number of parts, so their size follows from the length of the object: 8 MiB up to 78 GiB, 477 MiB for 5 TB.
  */
-final class PartBuffers {
+public final class PartBuffers {
 
     /** The number of parts that S3 allows. */
-    static final int MAX_PARTS = 10_000;
+    public static final int MAX_PARTS = 10_000;
 
     static final long MAX_MEMORY_BYTES = 32 << 20;
 
@@ -33,13 +33,13 @@ final class PartBuffers {
      * @param directory for temporary files; only this object uses it, and creates it when it needs it
      * @param maxParts the number of parts that an upload can have
      */
-    PartBuffers(Path directory, int maxParts) {
+    public PartBuffers(Path directory, int maxParts) {
         this.directory = directory;
         this.maxParts = maxParts;
     }
 
     /** Removes the temporary files that an earlier process has left. */
-    void removeLeftovers() throws IOException {
+    public void removeLeftovers() throws IOException {
         if (Files.isDirectory(directory)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SpooledPart.SUFFIX)) {
                 for (Path file : files) {

@@ -25,7 +25,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** The S3 client that all locations share. Has its own HTTP client and timer, so that it shares no thread with the rest of the process. */
-final class S3Connection implements AutoCloseable {
+public final class S3Connection implements AutoCloseable {
 
     /** How long a connection is reused. If a proxy closes it earlier, the request is sent again. */
     private static final Duration CONNECTION_TIME_TO_LIVE = Duration.ofMinutes(2);
@@ -58,7 +58,7 @@ final class S3Connection implements AutoCloseable {
      * @param buffers for the uploads of this client
      * @throws StoreException if the AWS SDK finds no region
      */
-    static S3Connection open(S3Settings settings, PartBuffers buffers) throws StoreException {
+    public static S3Connection open(S3Settings settings, PartBuffers buffers) throws StoreException {
         SdkHttpClient http = Apache5HttpClient.builder()
                 .connectionTimeout(settings.connectTimeout())
                 .connectionAcquisitionTimeout(settings.requestTimeout())

@@ -17,12 +17,12 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  * Stores objects in a bucket, with keys of a prefix, a slash and a name. Every write has an MD5 checksum, and is conditional if it must not
  * replace an object. If a response is lost, the store reads the object's metadata to find out whether the write took effect.
  */
-final class S3Store implements ObjectStore {
+public final class S3Store implements ObjectStore {
 
     private final S3Bucket bucket;
     private final S3ConditionalWrites writes;
 
-    S3Store(S3Connection connection, S3Location location) {
+    public S3Store(S3Connection connection, S3Location location) {
         this.bucket = new S3Bucket(connection, location);
         this.writes = new S3ConditionalWrites(bucket);
     }

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.catalog.EntryStatus;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.maintenance.BackupCatalog;
-import dev.outrigger.backup.internal.maintenance.EntryStatus;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;

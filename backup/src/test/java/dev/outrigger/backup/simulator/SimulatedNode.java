@@ -2,11 +2,11 @@ package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.archive.Compression;
+import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.maintenance.CatalogCache;
-import dev.outrigger.backup.internal.maintenance.WriterState;
+import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;

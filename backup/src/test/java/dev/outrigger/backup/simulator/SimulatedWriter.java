@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.maintenance.RetentionRule;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.retention.RetentionRule;
 
 /**
  * A node, or several nodes whose members come and go.

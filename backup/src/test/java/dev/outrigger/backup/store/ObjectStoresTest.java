@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.spi.S3Settings;
 import java.io.IOException;
 import java.nio.file.Path;

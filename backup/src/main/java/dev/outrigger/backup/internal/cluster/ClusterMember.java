@@ -1,17 +1,17 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.create.TableWriter;
-import dev.outrigger.backup.internal.jobs.BackupScheduler;
+import dev.outrigger.backup.internal.http.JobResponse;
 import dev.outrigger.backup.internal.jobs.BackupService;
-import dev.outrigger.backup.internal.jobs.JobResponse;
 import dev.outrigger.backup.internal.jobs.JobServices;
-import dev.outrigger.backup.internal.jobs.LatestBackups;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.restore.RestorePlanner;
+import dev.outrigger.backup.internal.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.schedule.LatestBackups;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.concurrent.RepeatingThread;

@@ -3,12 +3,12 @@ package dev.outrigger.backup.internal.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.context.JobOutcome;
-import dev.outrigger.backup.internal.jobs.BackupScheduler;
 import dev.outrigger.backup.internal.jobs.BackupService;
 import dev.outrigger.backup.internal.jobs.JobServices;
-import dev.outrigger.backup.internal.jobs.ScheduledJob;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.restore.RestorePlan;
+import dev.outrigger.backup.internal.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.schedule.ScheduledJob;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.cluster.NodeAddress;

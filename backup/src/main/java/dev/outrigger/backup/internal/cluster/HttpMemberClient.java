@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.MemberFailedException;
-import dev.outrigger.backup.internal.jobs.JobJson;
+import dev.outrigger.backup.internal.http.JobJson;
 import dev.outrigger.backup.internal.task.TaskConflictException;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;

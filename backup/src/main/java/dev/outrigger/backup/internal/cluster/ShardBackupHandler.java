@@ -6,8 +6,8 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.jobs.JobServices;
-import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.task.TaskConflictException;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.UnknownTaskException;
@@ -31,7 +31,7 @@ final class ShardBackupHandler {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final StoreAccess storeAccess;
+    private final Repositories repositories;
     private final TaskQueue queue;
     private final InstantSource clock;
     private final Duration leaseDuration;
@@ -42,7 +42,7 @@ final class ShardBackupHandler {
     /** @param leaseDuration how long a request stays valid without a renewal */
     ShardBackupHandler(JobServices services, InstantSource clock, Duration leaseDuration) {
 
-        this.storeAccess = services.repositories();
+        this.repositories = services.repositories();
         this.queue = services.queue();
         this.clock = clock;
         this.leaseDuration = leaseDuration;
@@ -84,11 +84,11 @@ final class ShardBackupHandler {
 
     private void requireLocked(ShardBackupRequest request) throws IOException, RejectedRequestException {
 
-        try (BackupRepository repository = storeAccess.open(request.location())) {
+        try (BackupRepository repository = repositories.open(request.location())) {
             if (request.rehearsal()) {
                 return;
             }
-            storeAccess.capabilities(repository);
+            repositories.capabilities(repository);
             new LockFence(repository, request).requireLocked();
         } catch (BackupConflictException e) {
             throw new RejectedRequestException(Reason.CONFLICT, String.valueOf(e.getMessage()));

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.http.BackupRequestBody;
+import dev.outrigger.backup.internal.http.BackupRoutes;
+import dev.outrigger.backup.internal.http.ErrorMapping;
+import dev.outrigger.backup.internal.http.JobResponse;
 import dev.outrigger.backup.internal.jobs.BackupJson;
-import dev.outrigger.backup.internal.jobs.BackupRequestBody;
-import dev.outrigger.backup.internal.jobs.BackupRoutes;
-import dev.outrigger.backup.internal.jobs.ErrorMapping;
-import dev.outrigger.backup.internal.jobs.JobResponse;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Request;

@@ -6,9 +6,9 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.jobs.JobServices;
-import dev.outrigger.backup.internal.jobs.StoreAccess;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.store.StoreException;
@@ -67,7 +67,7 @@ public final class ShardTask implements TaskHandler {
             throw TaskFailure.terminal(String.valueOf(e.getMessage()));
         } catch (StoreException | InterruptedIOException e) {
             LOG.warn("Shards {} of {} were not written", request.shards(), request.table(), e);
-            throw TaskFailure.terminal(StoreAccess.describe(e), e);
+            throw TaskFailure.terminal(Repositories.describe(e), e);
         } catch (Exception e) {
             LOG.warn("Shards {} of {} were not written", request.shards(), request.table(), e);
             throw TaskFailure.terminal("the shards could not be written; the log of this member has more");

@@ -45,7 +45,7 @@ public final class BackupJson {
      *
      * @param tables those that the request has named. If there are none, the document itself has the error
      */
-    static byte[] failed(BackupId id, TaskId job, List<TableName> tables, String error) {
+    public static byte[] failed(BackupId id, TaskId job, List<TableName> tables, String error) {
         Optional<String> reason = Optional.of(error);
         return backup(
                 id,
@@ -59,7 +59,7 @@ public final class BackupJson {
     }
 
     /** Returns the document of a backup whose job has not ended. */
-    static byte[] running(BackupId id, TaskId job) {
+    public static byte[] running(BackupId id, TaskId job) {
         return backup(id, job, List.of(), "running", Optional.empty(), List.of());
     }
 
@@ -96,7 +96,7 @@ public final class BackupJson {
     }
 
     /** @param more writes further fields */
-    static byte[] job(BackupId id, TaskId job, String status, JsonWriter.Part more) {
+    public static byte[] job(BackupId id, TaskId job, String status, JsonWriter.Part more) {
         return JsonWriter.object(json -> more.writeTo(json.field("backup_id", id.clientId())
                 .field("job_id", job.value())
                 .field("status", status)));
@@ -108,7 +108,8 @@ public final class BackupJson {
     }
 
     /** @param more writes further fields */
-    static byte[] restore(Optional<TaskId> job, List<RestoredTable> tables, String status, JsonWriter.Part more) {
+    public static byte[] restore(
+            Optional<TaskId> job, List<RestoredTable> tables, String status, JsonWriter.Part more) {
         return truncateTables(
                 tables.stream().map(TableResult::of).toList(),
                 lines -> JsonWriter.object(json -> {
@@ -124,7 +125,7 @@ public final class BackupJson {
      * @param job that reads all data, if there is one
      * @param more writes further fields
      */
-    static byte[] dryRun(
+    public static byte[] dryRun(
             Optional<TaskId> job,
             RestorePreview preview,
             Optional<Duration> estimate,

@@ -46,7 +46,7 @@ public final class BackupService {
      * @throws RejectedRequestException if the location is not allowed, the store is not suitable, the id is in use, or a table does not exist
      * @throws IOException if the store fails
      */
-    Task submit(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule)
+    public Task submit(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule)
             throws IOException, RejectedRequestException {
         BackupId unused;
         try (BackupRepository repository = services.repositories().open(location)) {
@@ -70,7 +70,7 @@ public final class BackupService {
      * Submits a scheduled backup of all tables, unless that has happened. Does not ask the store: the id is new, and if the store does not
      * answer or refuses, the job waits or fails like any other.
      */
-    void submitScheduled(BackupId id, Location location, Optional<RuleName> rule) {
+    public void submitScheduled(BackupId id, Location location, Optional<RuleName> rule) {
         if (services.queue()
                 .tasks(BackupTask.TYPE)
                 .map(task -> BackupRequest.decode(task.payload()))

@@ -4,10 +4,12 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.DamageListener;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.maintenance.BackupVerifier;
 import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.verify.BackupVerifier;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -18,19 +20,19 @@ public final class DamageReporter implements DamageListener {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final BackupContext context;
-    private final StoreAccess storeAccess;
+    private final Repositories repositories;
     private final BackupMetrics metrics;
 
-    public DamageReporter(BackupContext context, StoreAccess storeAccess, BackupMetrics metrics) {
+    public DamageReporter(BackupContext context, Repositories repositories, BackupMetrics metrics) {
         this.context = context;
-        this.storeAccess = storeAccess;
+        this.repositories = repositories;
         this.metrics = metrics;
     }
 
     @Override
     public void damaged(Location location, BackupId backup, BackupFile file, String reason) {
 
-        try (BackupRepository repository = storeAccess.open(location)) {
+        try (BackupRepository repository = repositories.open(location)) {
             new BackupVerifier(context, repository, JobControl.NONE)
                     .recordDamage(backup, file.name(), reason)
                     .ifPresent(result -> metrics.at(location).recordDamage(result));

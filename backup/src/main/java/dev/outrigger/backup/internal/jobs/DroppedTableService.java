@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.maintenance.DroppedTables;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.retention.DroppedTables;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
@@ -46,7 +46,7 @@ public final class DroppedTableService implements TaskHandler {
         return TaskRequest.of(TYPE, new String(payload, UTF_8));
     }
 
-    WriterName writer() {
+    public WriterName writer() {
         return services.backup().writer();
     }
 
@@ -57,7 +57,7 @@ public final class DroppedTableService implements TaskHandler {
      * @throws RejectedRequestException with {@code NOT_FOUND} if none has one, {@code CONFLICT} if the table exists, {@code UNUSABLE} if that
      *     is unknown or a manifest of the writer is unreadable
      */
-    List<BackupId> add(TableName table, WriterName writer, Location location)
+    public List<BackupId> add(TableName table, WriterName writer, Location location)
             throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(location)) {
             return DroppedTables.add(services.backup(), repository, writer, table, () -> {
@@ -89,7 +89,8 @@ public final class DroppedTableService implements TaskHandler {
      *
      * @throws RejectedRequestException with {@code NOT_FOUND} if there is none
      */
-    void remove(TableName table, WriterName writer, Location location) throws IOException, RejectedRequestException {
+    public void remove(TableName table, WriterName writer, Location location)
+            throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(location)) {
             if (!DroppedTables.remove(repository, writer, List.of(table))) {
                 throw new RejectedRequestException(

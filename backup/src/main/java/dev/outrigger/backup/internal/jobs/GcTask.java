@@ -1,15 +1,15 @@
 package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.maintenance.BackupDeletion;
-import dev.outrigger.backup.internal.maintenance.BackupExpiration;
-import dev.outrigger.backup.internal.maintenance.BackupSelection;
-import dev.outrigger.backup.internal.maintenance.GarbageCollection;
-import dev.outrigger.backup.internal.maintenance.GcResult;
-import dev.outrigger.backup.internal.maintenance.RetentionRule;
+import dev.outrigger.backup.internal.deletion.BackupDeletion;
+import dev.outrigger.backup.internal.deletion.BackupExpiration;
+import dev.outrigger.backup.internal.deletion.BackupSelection;
+import dev.outrigger.backup.internal.deletion.GarbageCollection;
+import dev.outrigger.backup.internal.deletion.GcResult;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
+import dev.outrigger.backup.internal.retention.RetentionRule;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.restore.UnknownTableStateException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.TaskFailure;
@@ -129,6 +130,6 @@ public abstract class JobAttempt {
     static String describe(IOException failure) {
         return failure instanceof UnknownTableStateException
                 ? String.valueOf(failure.getMessage())
-                : StoreAccess.describe(failure);
+                : Repositories.describe(failure);
     }
 }

@@ -2,8 +2,10 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.maintenance.BackupPolicies;
+import dev.outrigger.backup.internal.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.restore.RestorePlans;
+import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
@@ -20,7 +22,7 @@ import java.util.function.LongSupplier;
 public record JobServices(
         BackupContext backup,
         RestoreContext restore,
-        StoreAccess repositories,
+        Repositories repositories,
         TaskQueue queue,
         BackupPolicies policies,
         BackupMetrics metrics,

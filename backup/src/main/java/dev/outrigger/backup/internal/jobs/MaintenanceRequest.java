@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.maintenance.BackupSelection;
+import dev.outrigger.backup.internal.deletion.BackupSelection;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;

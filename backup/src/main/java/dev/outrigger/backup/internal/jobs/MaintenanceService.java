@@ -1,22 +1,22 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.catalog.BackupPage;
+import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.deletion.BackupDeletion;
+import dev.outrigger.backup.internal.deletion.BackupExpiration;
+import dev.outrigger.backup.internal.deletion.BackupSelection;
+import dev.outrigger.backup.internal.deletion.GarbageCollection;
+import dev.outrigger.backup.internal.deletion.MarkerCleanup;
+import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.jobs.MaintenanceRequest.AfterBackup;
 import dev.outrigger.backup.internal.jobs.MaintenanceRequest.All;
 import dev.outrigger.backup.internal.jobs.MaintenanceRequest.One;
 import dev.outrigger.backup.internal.jobs.MaintenanceRequest.Selected;
 import dev.outrigger.backup.internal.jobs.MaintenanceRequest.Unfinished;
-import dev.outrigger.backup.internal.maintenance.BackupCatalog;
-import dev.outrigger.backup.internal.maintenance.BackupDeletion;
-import dev.outrigger.backup.internal.maintenance.BackupExpiration;
-import dev.outrigger.backup.internal.maintenance.BackupPage;
-import dev.outrigger.backup.internal.maintenance.BackupSelection;
-import dev.outrigger.backup.internal.maintenance.CatalogCache;
-import dev.outrigger.backup.internal.maintenance.GarbageCollection;
-import dev.outrigger.backup.internal.maintenance.MarkerCleanup;
-import dev.outrigger.backup.internal.maintenance.WriterState;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -58,7 +58,7 @@ public final class MaintenanceService {
         this.rehearsalSpace = new RehearsalSpace(services.restore(), rehearsedHere);
     }
 
-    BackupPage list(Location location, int limit, Optional<String> cursor)
+    public BackupPage list(Location location, int limit, Optional<String> cursor)
             throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(location)) {
             return new BackupCatalog(services.backup(), services.policies().retention(location), repository, cache)
@@ -79,7 +79,7 @@ public final class MaintenanceService {
             Optional<String> retention,
             List<BackupMarker> restores) {}
 
-    Details describe(BackupId id, Location location) throws IOException, RejectedRequestException {
+    public Details describe(BackupId id, Location location) throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(location)) {
             Manifest manifest = repository.manifests().requireLatest(id);
             boolean isOwn = manifest.origin()
@@ -103,7 +103,8 @@ public final class MaintenanceService {
      * @throws RejectedRequestException with {@code NOT_FOUND} if no such restore uses the backup, {@code CONFLICT} if a job of this node runs
      *     it
      */
-    void forgetRestore(BackupId id, RestoreId restore, Location location) throws IOException, RejectedRequestException {
+    public void forgetRestore(BackupId id, RestoreId restore, Location location)
+            throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(location)) {
             BackupMarkers markers = repository.markers();
             BackupMarker found = markers.restores(repository.manifests().latest(id)).stream()
@@ -125,7 +126,7 @@ public final class MaintenanceService {
     }
 
     /** Submits a job that reads every byte of a backup. */
-    Task verify(BackupId id, Location location) throws IOException, RejectedRequestException {
+    public Task verify(BackupId id, Location location) throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(location)) {
             return submit(
                     VerifyTask.TYPE,
@@ -138,7 +139,7 @@ public final class MaintenanceService {
      *
      * @throws RejectedRequestException with {@code NO_SPACE} if it would fail for lack of space
      */
-    Task prove(BackupId id, Location location) throws Exception {
+    public Task prove(BackupId id, Location location) throws Exception {
         try (BackupRepository repository = services.repositories().open(location)) {
             Manifest backup = repository.manifests().requireLatest(id);
             rehearsalSpace.require(backup, repository);
@@ -156,7 +157,7 @@ public final class MaintenanceService {
      * @param last whether the backup is deleted even if it has the last good copy of a table
      * @param dryRun whether the job only counts the files
      */
-    Task delete(BackupId id, Location location, boolean last, boolean dryRun)
+    public Task delete(BackupId id, Location location, boolean last, boolean dryRun)
             throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(location)) {
             BackupId stored = repository.manifests().latest(id);
@@ -173,7 +174,7 @@ public final class MaintenanceService {
      * @param own whether that may be the writer of this node
      * @throws RejectedRequestException with {@code CONFLICT} if it is, but may not be
      */
-    Task deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
+    public Task deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
             throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(location)) {
             if (!own && selection.writer().equals(services.backup().writer())) {
@@ -188,7 +189,8 @@ public final class MaintenanceService {
     }
 
     /** Submits a job that removes the files of an unfinished backup whose writer is dead, for instance a writer on another node. */
-    Task deleteUnfinished(BackupId id, Location location, boolean dryRun) throws IOException, RejectedRequestException {
+    public Task deleteUnfinished(BackupId id, Location location, boolean dryRun)
+            throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(location)) {
             BackupId stored = repository.manifests().latest(id);
             collection(repository, JobControl.NONE).requireUnfinished(stored);
@@ -197,7 +199,7 @@ public final class MaintenanceService {
     }
 
     /** Submits a garbage collection of a location that is below an allowed root. */
-    Task collectGarbage(Location location, boolean dryRun) throws IOException, RejectedRequestException {
+    public Task collectGarbage(Location location, boolean dryRun) throws IOException, RejectedRequestException {
         services.repositories().open(location).close();
         return submit(GcTask.TYPE, new All(location, dryRun));
     }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.metrics.LocationSummary;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;

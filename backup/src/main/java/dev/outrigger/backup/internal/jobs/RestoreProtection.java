@@ -3,14 +3,15 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.maintenance.DroppedTables;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestoredTable;
+import dev.outrigger.backup.internal.retention.DroppedTables;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -31,11 +32,11 @@ public final class RestoreProtection {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final BackupContext context;
-    private final StoreAccess storeAccess;
+    private final Repositories repositories;
 
-    public RestoreProtection(BackupContext context, StoreAccess storeAccess) {
+    public RestoreProtection(BackupContext context, Repositories repositories) {
         this.context = context;
-        this.storeAccess = storeAccess;
+        this.repositories = repositories;
     }
 
     /** Tells whether a restore was requested from this node. */
@@ -80,7 +81,7 @@ public final class RestoreProtection {
     public void renew(RestorePlan plan, TaskId job, JobControl control) {
         BackupId backup = plan.backup();
         RestoreId restore = plan.restore();
-        try (BackupRepository repository = storeAccess.open(plan.location())) {
+        try (BackupRepository repository = repositories.open(plan.location())) {
             if (!begin(repository, backup, restore, Optional.of(job))) {
                 control.log("backup " + backup.clientId()
                         + " is not protected from deletion while it is restored: the location cannot be written");
@@ -103,7 +104,7 @@ public final class RestoreProtection {
                 .filter(RestoredTable::isLive)
                 .map(RestoredTable::name)
                 .toList();
-        try (BackupRepository repository = storeAccess.open(location)) {
+        try (BackupRepository repository = repositories.open(location)) {
             MarkerName name = name(backup, restore);
             if (repository.stat(name.file()).isPresent()) { // Where the location cannot be written, there is none.
                 repository.markers().remove(name);
@@ -124,7 +125,7 @@ public final class RestoreProtection {
 
     /** Ends the protection by all attempts of a job, each of which has its own marker. */
     void end(Location location, BackupId backup, TaskId job) {
-        try (BackupRepository repository = storeAccess.open(location)) {
+        try (BackupRepository repository = repositories.open(location)) {
             BackupMarkers markers = repository.markers();
             for (BackupMarker marker : markers.restores(backup)) {
                 if (marker.jobId().equals(Optional.of(job.value()))) {

@@ -50,10 +50,10 @@ public final class RestoreService {
      * @param job that runs it
      * @param tables what the restore will do with each table
      */
-    record SubmittedRestore(Task job, List<RestoredTable> tables) {}
+    public record SubmittedRestore(Task job, List<RestoredTable> tables) {}
 
     /** Submits a restore. Only one is checked and stored at a time, so that two restores cannot plan the same table. */
-    synchronized SubmittedRestore submit(RestoreRequest request) throws Exception {
+    public synchronized SubmittedRestore submit(RestoreRequest request) throws Exception {
         RestoreId restore = newId();
         submitting.add(restore);
         services.restore().priority().restoreBegins();
@@ -75,7 +75,7 @@ public final class RestoreService {
     }
 
     /** Checks a restore without running it. */
-    RestorePreview dryRun(RestoreRequest request, DryRun depth) throws Exception {
+    public RestorePreview dryRun(RestoreRequest request, DryRun depth) throws Exception {
         try (BackupRepository repository = services.repositories().open(request.location())) {
             RestoreRequest stored = requireBackup(request, repository);
             RestorePlanner planner = new RestorePlanner(services.restore(), repository, coordinator);
@@ -84,7 +84,7 @@ public final class RestoreService {
     }
 
     /** Estimates how long a restore takes, from what this process has read at its location; empty if that was nothing comparable. */
-    Optional<Duration> estimate(RestoreRequest request, RestorePreview preview) {
+    public Optional<Duration> estimate(RestoreRequest request, RestorePreview preview) {
         return services.metrics().at(request.location()).estimateRestore(preview.restoredBytes());
     }
 

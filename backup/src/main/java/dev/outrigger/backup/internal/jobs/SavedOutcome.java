@@ -39,7 +39,7 @@ public record SavedOutcome(boolean isConflict, Optional<String> document) {
         }
     }
 
-    static SavedOutcome of(Task task) {
+    public static SavedOutcome of(Task task) {
         try {
             return task.saved()
                     .map(saved ->

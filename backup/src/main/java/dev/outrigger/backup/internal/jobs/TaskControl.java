@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.metrics.LocationSummary;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskCanceledException;
 import dev.outrigger.task.TaskContext;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.maintenance.BackupVerifier;
-import dev.outrigger.backup.internal.maintenance.Scrub;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.verify.BackupVerifier;
+import dev.outrigger.backup.internal.verify.Scrub;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskContext;

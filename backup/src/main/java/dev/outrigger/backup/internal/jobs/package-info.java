@@ -1,4 +1,4 @@
-/** Routes, tasks and schedules of backups and restores. */
+/** Accepts requests for jobs, and runs their attempts in one frame. */
 @NullMarked
 package dev.outrigger.backup.internal.jobs;
 

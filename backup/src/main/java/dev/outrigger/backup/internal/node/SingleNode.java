@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.internal.create.TableWriter;
-import dev.outrigger.backup.internal.jobs.BackupScheduler;
 import dev.outrigger.backup.internal.jobs.BackupService;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
@@ -17,6 +16,7 @@ import dev.outrigger.backup.internal.restore.RestorePlanner;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.restore.TableRehearsal;
 import dev.outrigger.backup.internal.restore.UnknownTableStateException;
+import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.spi.RestoreId;

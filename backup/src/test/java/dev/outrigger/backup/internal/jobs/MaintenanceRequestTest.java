@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.maintenance.BackupSelection;
+import dev.outrigger.backup.internal.deletion.BackupSelection;
 import dev.outrigger.backup.internal.names.WriterName;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

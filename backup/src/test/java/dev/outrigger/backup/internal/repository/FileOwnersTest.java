@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.maintenance.TestLocation;
+import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.DataFileName;
 import dev.outrigger.backup.internal.repository.FileOwners.Owner;

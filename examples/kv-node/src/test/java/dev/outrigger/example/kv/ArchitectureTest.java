@@ -46,59 +46,79 @@ class ArchitectureTest {
     /** Each package below {@code dev.outrigger}, and the packages that may use it. A commit that adds a user gives the reason. */
     private static final String USERS = """
             accesslog: netty netty.internal.server ops.admin
-            backup.internal.archive: backup backup.internal.cluster backup.internal.context backup.internal.create \
-                backup.internal.maintenance backup.internal.manifest backup.internal.repository backup.internal.restore
+            backup.internal.archive: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.manifest \
+                backup.internal.repository backup.internal.restore backup.internal.verify
+            backup.internal.catalog: backup.internal.deletion backup.internal.http backup.internal.jobs
             backup.internal.cluster: backup
-            backup.internal.context: backup backup.internal.cluster backup.internal.create backup.internal.jobs backup.internal.maintenance \
-                backup.internal.node backup.internal.repository backup.internal.restore
-            backup.internal.create: backup backup.internal.cluster backup.internal.jobs backup.internal.node
+            backup.internal.context: backup backup.internal.catalog backup.internal.cluster backup.internal.create backup.internal.deletion \
+                backup.internal.http backup.internal.jobs backup.internal.metrics backup.internal.node backup.internal.repository \
+                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify
+            backup.internal.create: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node \
+                backup.internal.schedule
+            backup.internal.deletion: backup.internal.http backup.internal.jobs
             backup.internal.disk: backup.internal.archive backup.store
             backup.internal.host: backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.create \
                 backup.internal.jobs backup.internal.restore
-            backup.internal.jobs: backup backup.internal.cluster backup.internal.node
-            backup.internal.maintenance: backup backup.internal.cluster backup.internal.jobs
-            backup.internal.manifest: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.node backup.internal.repository backup.internal.restore
-            backup.internal.names: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.manifest backup.internal.repository backup.internal.restore
+            backup.internal.http: backup backup.internal.cluster backup.internal.node
+            backup.internal.jobs: backup backup.internal.cluster backup.internal.http backup.internal.node backup.internal.schedule
+            backup.internal.manifest: backup backup.internal.catalog backup.internal.cluster backup.internal.context backup.internal.create \
+                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.node backup.internal.repository \
+                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify
+            backup.internal.metrics: backup backup.internal.cluster backup.internal.jobs backup.internal.node
+            backup.internal.names: backup backup.internal.catalog backup.internal.cluster backup.internal.context backup.internal.create \
+                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.manifest backup.internal.metrics \
+                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify
             backup.internal.node: backup backup.internal.cluster
-            backup.internal.repository: backup backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.node backup.internal.restore
-            backup.internal.restore: backup backup.internal.cluster backup.internal.jobs backup.internal.node
-            backup.internal.task: backup backup.internal.cluster backup.internal.jobs backup.internal.node
+            backup.internal.repository: backup backup.internal.catalog backup.internal.cluster backup.internal.create \
+                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics backup.internal.node \
+                backup.internal.restore backup.internal.retention backup.internal.verify
+            backup.internal.restore: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node \
+                backup.internal.schedule
+            backup.internal.retention: backup backup.internal.catalog backup.internal.cluster backup.internal.deletion backup.internal.jobs \
+                backup.internal.metrics backup.internal.schedule
+            backup.internal.schedule: backup backup.internal.cluster backup.internal.http backup.internal.node
+            backup.internal.task: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.metrics \
+                backup.internal.node backup.internal.schedule
+            backup.internal.verify: backup.internal.jobs
             backup.location: backup
             backup.peer: backup
-            backup.spi: backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.context \
-                backup.internal.create backup.internal.host backup.internal.jobs backup.internal.maintenance backup.internal.manifest \
-                backup.internal.names backup.internal.node backup.internal.repository backup.internal.restore backup.location backup.peer \
-                backup.store
-            backup.store: backup backup.internal.cluster backup.internal.context backup.internal.create backup.internal.host \
-                backup.internal.jobs backup.internal.maintenance backup.internal.manifest backup.internal.names backup.internal.node \
-                backup.internal.repository backup.internal.restore backup.spi
+            backup.spi: backup backup.directory backup.internal.archive backup.internal.catalog backup.internal.cluster \
+                backup.internal.context backup.internal.create backup.internal.host backup.internal.http backup.internal.jobs \
+                backup.internal.manifest backup.internal.names backup.internal.node backup.internal.repository backup.internal.restore \
+                backup.internal.retention backup.internal.schedule backup.internal.verify backup.location backup.peer backup.store
+            backup.store: backup backup.internal.catalog backup.internal.cluster backup.internal.context backup.internal.create \
+                backup.internal.deletion backup.internal.host backup.internal.http backup.internal.jobs backup.internal.manifest \
+                backup.internal.metrics backup.internal.names backup.internal.node backup.internal.repository backup.internal.restore \
+                backup.internal.retention backup.internal.schedule backup.internal.verify backup.spi
             cluster: backup backup.internal.cluster backup.internal.restore backup.peer backup.spi cluster.internal netty ops ops.cluster \
                 ops.health
             cluster.internal: cluster netty ops.cluster ops.health
-            concurrent: backup.internal.cluster backup.internal.jobs backup.internal.task file.internal health.internal ops.health secrets
+            concurrent: backup.internal.cluster backup.internal.http backup.internal.schedule backup.internal.task file.internal \
+                health.internal ops.health secrets
             file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
             file.internal: backup.directory backup.internal.restore backup.internal.task backup.store http.auth netty netty.internal.server \
                 netty.internal.tls ops.health secrets
-            health: backup backup.internal.jobs cluster cluster.internal health.internal netty ops ops.admin ops.health
+            health: backup backup.internal.jobs backup.internal.node backup.internal.schedule cluster cluster.internal health.internal netty \
+                ops ops.admin ops.health
             health.internal: cluster.internal health netty ops.admin ops.cluster ops.health
-            http: backup backup.internal.cluster backup.internal.jobs backup.internal.node http.auth http.internal netty \
+            http: backup backup.internal.cluster backup.internal.http backup.internal.node http.auth http.internal netty \
                 netty.internal.dispatch netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.scrape
             http.auth: http netty
-            http.internal: backup backup.internal.jobs http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health \
+            http.internal: backup backup.internal.http http netty netty.internal.dispatch netty.internal.server openapi ops.admin ops.health \
                 ops.scrape
-            json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.jobs \
-                backup.internal.maintenance backup.internal.manifest backup.internal.repository backup.internal.restore backup.internal.task \
-                cluster.internal http http.internal openapi ops.admin ops.cluster ops.health ops.scrape schema secrets task
+            json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.deletion \
+                backup.internal.http backup.internal.jobs backup.internal.manifest backup.internal.metrics backup.internal.repository \
+                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.task cluster.internal http \
+                http.internal openapi ops.admin ops.cluster ops.health ops.scrape schema secrets task
             library: backup netty
             log: accesslog backup backup.directory backup.internal.archive backup.internal.cluster backup.internal.context \
-                backup.internal.create backup.internal.jobs backup.internal.maintenance backup.internal.node backup.internal.restore \
-                backup.internal.task backup.store cluster.internal concurrent file.internal health.internal metrics metrics.internal netty \
+                backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
+                backup.internal.node backup.internal.restore backup.internal.schedule backup.internal.task backup.internal.verify \
+                backup.store cluster.internal concurrent file.internal health.internal metrics metrics.internal netty \
                 netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster ops.health ops.scrape secrets \
                 settings
-            metrics: backup backup.internal.jobs metrics.internal netty ops ops.admin ops.cluster ops.health ops.scrape
+            metrics: backup backup.internal.metrics backup.internal.schedule metrics.internal netty ops ops.admin ops.cluster ops.health \
+                ops.scrape
             metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape
             netty: netty.internal.server
             netty.internal.dispatch: netty netty.internal.server
@@ -106,7 +126,7 @@ class ArchitectureTest {
             netty.internal.server: netty
             netty.internal.tls: netty netty.internal.http1 netty.internal.server
             openapi: netty ops.admin
-            ops: backup backup.internal.cluster backup.internal.jobs backup.internal.node library netty netty.internal.server ops.admin \
+            ops: backup backup.internal.cluster backup.internal.http backup.internal.node library netty netty.internal.server ops.admin \
                 ops.cluster ops.health ops.scrape
             ops.admin: netty
             ops.cluster: netty
@@ -117,9 +137,10 @@ class ArchitectureTest {
             settings: backup netty
             shard: cluster.internal health.internal netty ops.cluster ops.health
             shard.internal: backup.internal.manifest backup.spi cluster cluster.internal ops.cluster ops.health
-            task: backup backup.internal.cluster backup.internal.jobs backup.internal.node backup.internal.task
+            task: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.metrics backup.internal.node \
+                backup.internal.schedule backup.internal.task
             task.internal: backup.internal.task task
-            text: backup.internal.jobs file http.auth http.internal json netty netty.internal.tls ops.admin ops.cluster ops.health secrets \
+            text: backup.internal.http file http.auth http.internal json netty netty.internal.tls ops.admin ops.cluster ops.health secrets \
                 settings
             """;
 

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.internal.jobs.JobRoutes;
-import dev.outrigger.backup.internal.jobs.TaskMetrics;
+import dev.outrigger.backup.internal.http.JobRoutes;
+import dev.outrigger.backup.internal.metrics.TaskMetrics;
 import dev.outrigger.backup.internal.task.FileTaskStore;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskStore;

@@ -1,0 +1,232 @@
+package dev.outrigger.backup.internal.deletion;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.manifest.BackupMarker;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.names.RepositoryFile.BackupRecordName;
+import dev.outrigger.backup.internal.repository.BackupCommit;
+import dev.outrigger.backup.internal.repository.BackupMarkers;
+import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Records;
+import dev.outrigger.backup.internal.retention.WriterBackup;
+import dev.outrigger.backup.internal.retention.WriterBackups;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * Deletes backups.
+ *
+ * <pre>
+ *   manifest ──begin──► tombstone, same files ──finish──► files removed ──► lock of its writer removed ──► tombstone without files
+ *              one write: the backup is deleted
+ * </pre>
+ *
+ * <p>A backup that is being restored is not deleted: see {@link BackupMarkers}.
+ *
+ * <p>Both methods can be repeated after a crash. Two nodes may delete the same backup at the same time, and one of them may be paused for any
+ * time: no name of the backup is ever used again. Used by one thread at a time.
+ */
+public final class BackupDeletion {
+
+    /** The number of backups whose names are read at once. */
+    static final int MAX_AT_ONCE = 1_000;
+
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final BackupMarkers markers;
+
+    public BackupDeletion(BackupContext context, BackupRepository repository) {
+        this.context = context;
+        this.repository = repository;
+        this.markers = repository.markers();
+    }
+
+    /**
+     * Replaces the manifest by a tombstone, with one write. After that the backup does not exist any more. Succeeds if it was replaced
+     * before.
+     *
+     * @param last whether the backup is deleted even if it has the last good copy of a table
+     * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, {@code CONFLICT} if it is being restored or has
+     *     the last good copy of a table
+     * @throws IOException if the store fails; it is unknown then whether the backup still exists
+     */
+    public void begin(BackupId id, boolean last) throws IOException, RejectedRequestException {
+        if (exists(id)) {
+            Check check = last ? Check.NONE : () -> new LastCopyCheck(context, repository, Set.of()).require(id);
+            markers.decideDeletion(newMarker(id), check);
+            complete(id);
+        }
+    }
+
+    /**
+     * Does the same for several backups of one writer. Writes all markers first, and then reads the names at the location once, not for each
+     * backup.
+     *
+     * @param backups of the writer, from which the ids were chosen; empty to delete even the last good copy of a table
+     * @param rejected receives the backups that stay, with the reason
+     * @return the others
+     */
+    List<BackupId> begin(List<BackupId> ids, Optional<WriterBackups> backups, BiConsumer<BackupId, String> rejected)
+            throws IOException {
+        List<BackupId> deleted = new ArrayList<>();
+        Map<BackupId, BackupMarker> deletions = new LinkedHashMap<>();
+        for (BackupId id : ids) {
+            try {
+                if (exists(id)) {
+                    deletions.put(id, newMarker(id));
+                    markers.write(deletions.get(id));
+                } else {
+                    deleted.add(id);
+                }
+            } catch (RejectedRequestException e) {
+                rejected.accept(id, String.valueOf(e.getMessage()));
+            }
+        }
+        Map<BackupId, List<BackupMarker>> restores = markers.restores(deletions.keySet());
+        Function<BackupId, Check> checks =
+                backups.isEmpty() ? id -> Check.NONE : checks(backups.get(), deletions.keySet());
+        for (BackupId id : deletions.keySet()) {
+            try {
+                markers.decideDeletion(deletions.get(id), restores.getOrDefault(id, List.of()), checks.apply(id));
+                complete(id);
+                deleted.add(id);
+            } catch (RejectedRequestException e) {
+                rejected.accept(id, String.valueOf(e.getMessage()));
+            }
+        }
+        return deleted;
+    }
+
+    /** Returns the check of each deletion whose marker is written. New damage stops all: it changes which backups have to stay. */
+    private Function<BackupId, Check> checks(WriterBackups backups, Set<BackupId> marked) throws IOException {
+        Optional<BackupId> damaged = backups.damagedSinceRead();
+        List<WriterBackup> known = backups.known();
+        LastCopyCheck others = new LastCopyCheck(context, repository, marked);
+        return id -> () -> {
+            if (damaged.isPresent()) {
+                throw new RejectedRequestException(
+                        Reason.CONFLICT, "backup " + damaged.get() + " was found damaged meanwhile");
+            }
+            others.require(id, known);
+        };
+    }
+
+    private BackupMarker newMarker(BackupId id) {
+        return new BackupMarker(
+                new MarkerName(id, MarkerName.Kind.DELETION, context.newToken()),
+                context.nodeId(),
+                Optional.empty(),
+                context.clock().instant());
+    }
+
+    /** Counts the files that a deletion of a backup would remove. Changes nothing. */
+    public GcResult dryRun(BackupId id, JobControl control) throws IOException {
+        BackupRepository unchanged = repository.dryRun();
+        RemovalReport report = new RemovalReport(unchanged, control);
+        Optional<Manifest> manifest;
+        try {
+            manifest = repository.manifests().readOrMalformed(id);
+        } catch (BadManifestException e) {
+            manifest = Optional.of(repository.commitOf(id, context).tombstone(ManifestStatus.DELETING));
+        }
+        if (manifest.isPresent()) {
+            report.removeFiles(manifest.get());
+            report.deleted(id);
+        }
+        return report.result(0);
+    }
+
+    /** Returns false if the backup is deleted, but not all its files are removed. */
+    private boolean exists(BackupId id) throws IOException, RejectedRequestException {
+        return switch (repository.manifests().state(id)) {
+            case EXISTS, UNREADABLE -> true;
+            case DELETING -> false;
+            case ABSENT, GONE -> throw RejectedRequestException.noBackup(id);
+        };
+    }
+
+    /** Replaces the manifest of a backup of which it is decided that it is deleted. */
+    void complete(BackupId id) throws IOException {
+        BackupCommit commit = repository.commitOf(id, context);
+        try {
+            Optional<Manifest> backup = repository
+                    .manifests()
+                    .readOrMalformed(id)
+                    .filter(manifest -> manifest.status().isBackup());
+            if (backup.isPresent()) {
+                commit.delete(backup.get());
+            }
+        } catch (BadManifestException e) {
+            commit.deleteUnreadable();
+        }
+    }
+
+    /**
+     * Removes the files of a deleted backup. Does nothing if there are none, or the backup is not deleted.
+     *
+     * @return what was removed
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next call continues
+     * @throws IOException if the store fails; the next call continues
+     */
+    public GcResult finish(BackupId id, JobControl control) throws IOException {
+        return finish(List.of(id), control);
+    }
+
+    /** Does the same for several backups. */
+    public GcResult finish(List<BackupId> ids, JobControl control) throws IOException {
+        RemovalReport report = new RemovalReport(repository, control);
+        for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
+            List<BackupId> withoutFiles = new ArrayList<>();
+            for (BackupId id : ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE))) {
+                if (removeFiles(id, control, report)) {
+                    withoutFiles.add(id);
+                }
+            }
+            finish(withoutFiles, report);
+        }
+        return report.result(0);
+    }
+
+    /** Returns whether the backup is deleted, and its files are removed now. */
+    private boolean removeFiles(BackupId id, JobControl control, RemovalReport report) throws IOException {
+        try {
+            Optional<Manifest> tombstone = repository
+                    .manifests()
+                    .readOrMalformed(id)
+                    .filter(manifest -> manifest.status() == ManifestStatus.DELETING);
+            if (tombstone.isPresent()) {
+                control.phase("removing " + id.clientId(), tombstone.get().sizeBytes(), 0);
+                report.removeFiles(tombstone.get());
+            }
+            return tombstone.isPresent();
+        } catch (BadManifestException e) {
+            report.leftAlone(id, String.valueOf(e.getMessage()));
+            return false;
+        }
+    }
+
+    /** Removes the verification results and markers of deleted backups without files, and then the lists of their files. */
+    void finish(List<BackupId> withoutFiles, RemovalReport report) throws IOException {
+        Records records = repository.records();
+        records.remove(records.list(BackupRecordName.class, Set.copyOf(withoutFiles)));
+        for (BackupId id : withoutFiles) {
+            repository.commitOf(id, context).finishDeletion();
+            report.deleted(id);
+        }
+    }
+}

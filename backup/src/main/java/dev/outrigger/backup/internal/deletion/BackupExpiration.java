@@ -1,0 +1,225 @@
+package dev.outrigger.backup.internal.deletion;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.WriterIndex;
+import dev.outrigger.backup.internal.retention.BackupTotals;
+import dev.outrigger.backup.internal.retention.Retention;
+import dev.outrigger.backup.internal.retention.RetentionDecision;
+import dev.outrigger.backup.internal.retention.RetentionDecision.Delete;
+import dev.outrigger.backup.internal.retention.RetentionRule;
+import dev.outrigger.backup.internal.retention.WriterBackup;
+import dev.outrigger.backup.internal.retention.WriterBackups;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Deletes the backups of a writer that a retention rule does not keep, or that an operator selects. Deletes nothing if anything about them
+ * cannot be read. Used by one thread, once.
+ */
+public final class BackupExpiration {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** How many backups are deleted together. If the process dies meanwhile, each of them can keep an undecided marker. */
+    private static final int MAX_AT_ONCE = 100;
+
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final JobControl control;
+    private final BackupTotals remaining = new BackupTotals();
+
+    public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
+        this.context = context;
+        this.repository = repository;
+        this.control = control;
+    }
+
+    /**
+     * Deletes expired backups. Their files stay until the next garbage collection.
+     *
+     * @param rule of the location, if it has one
+     * @return the backups that were deleted
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
+     * @throws IOException if the store fails
+     */
+    public List<BackupId> run(Optional<RetentionRule> rule) throws IOException {
+        WriterBackups writerBackups = new WriterBackups(context, repository, context.writer());
+        List<WriterBackup> backups;
+        try {
+            backups = writerBackups.read();
+        } catch (BadManifestException e) {
+            reportSkipped(e);
+            return List.of();
+        } catch (IOException e) {
+            reportSkipped(e);
+            throw e;
+        }
+        writerBackups.removeUnusedEntries();
+        writerBackups.removeUnusedDeclarations(Set.of());
+        List<BackupId> deleted = delete(expired(rule, backups), Optional.of(writerBackups));
+        backups.stream()
+                .filter(backup -> !deleted.contains(backup.id()))
+                .forEach(backup -> remaining.add(context.writer(), backup));
+        return deleted;
+    }
+
+    /** Returns number and size of the backups of this node's writer that a rule has kept. */
+    public BackupTotals remaining() {
+        return remaining;
+    }
+
+    /**
+     * Deletes the backups that an operator selects. Their files stay until the next garbage collection. The log of the job tells which stay
+     * because they have the last copy of a table or are being restored.
+     *
+     * @return the backups that were deleted
+     * @throws RejectedRequestException with {@code UNUSABLE} if a manifest of the writer is unreadable
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
+     * @throws IOException if the store fails
+     */
+    public List<BackupId> run(BackupSelection selection) throws IOException, RejectedRequestException {
+        WriterBackups writerBackups = new WriterBackups(context, repository, selection.writer());
+        List<WriterBackup> newestFirst;
+        try {
+            newestFirst = writerBackups.read().stream()
+                    .sorted(WriterBackup.NEWEST_FIRST)
+                    .toList();
+        } catch (BadManifestException e) {
+            throw new RejectedRequestException(
+                    Reason.UNUSABLE,
+                    e.getMessage() + " (expected: a readable one. If it stays so, delete this one first)");
+        }
+        Map<BackupId, String> lastCopies = selection.last() ? Map.of() : Retention.lastCopies(newestFirst);
+        List<BackupId> selected = new ArrayList<>();
+        for (WriterBackup backup : newestFirst) {
+            control.throwIfStopped();
+            if (isSelected(backup, selection)) {
+                Optional<String> lastCopy = Optional.ofNullable(lastCopies.get(backup.id()));
+                lastCopy.ifPresent(reason -> control.log("backup " + backup.id() + " stays: " + reason));
+                if (lastCopy.isEmpty()) {
+                    selected.add(backup.id());
+                }
+            }
+        }
+        List<BackupId> deleted = delete(selected, selection.last() ? Optional.empty() : Optional.of(writerBackups));
+        removeEntries(selection.writer(), newestFirst, Set.copyOf(deleted));
+        writerBackups.removeUnusedDeclarations(Set.copyOf(deleted));
+        return deleted;
+    }
+
+    /** Removes deleted backups from the index, which their writer does not do any more. The last one stays, in case the writer returns. */
+    private void removeEntries(WriterName writer, List<WriterBackup> newestFirst, Set<BackupId> deleted)
+            throws IOException {
+        WriterIndex index = repository.index();
+        for (WriterBackup backup : newestFirst.stream().skip(1).toList()) {
+            if (deleted.contains(backup.id())) {
+                index.remove(new IndexEntry(writer.encoded(), backup.sequence(), backup.id()));
+            }
+        }
+    }
+
+    /** Compares with the time at which the store received the manifest. The clock of this node does not matter. */
+    private boolean isSelected(WriterBackup backup, BackupSelection selection) throws IOException {
+        if (backup.sequence() >= selection.end()
+                || (selection.rule().isPresent() && !selection.rule().equals(backup.rule()))) {
+            return false;
+        }
+        return selection.before().isEmpty()
+                || repository
+                        .modifiedAt(new ManifestName(backup.id()))
+                        .filter(written -> written.isBefore(selection.before().get()))
+                        .isPresent();
+    }
+
+    /**
+     * Tells when a rule may delete a backup, for people.
+     *
+     * @return empty for a backup of another writer
+     * @throws IOException if the store fails
+     */
+    public Optional<String> describe(BackupId id, Optional<RetentionRule> rule) throws IOException {
+        WriterBackups writerBackups = new WriterBackups(context, repository, context.writer());
+        try {
+            return Optional.ofNullable(
+                    Retention.describe(rule, writerBackups.read()).get(id));
+        } catch (BadManifestException e) {
+            return Optional.of("no rule deletes a backup now: " + e.getMessage());
+        }
+    }
+
+    private void reportSkipped(Exception reason) {
+        control.log("no rule deletes a backup now, since those of writer " + context.writer() + " cannot all be read: "
+                + (reason instanceof StoreException failure && failure.isRefusal()
+                        ? failure.reason()
+                        : reason instanceof BadManifestException ? reason.getMessage() : "the store does not answer"));
+        LOG.warn("No rule deletes a backup now, since those of writer {} cannot all be read", context.writer(), reason);
+    }
+
+    /** Returns the oldest first, so that an interruption leaves no gap. */
+    private List<BackupId> expired(Optional<RetentionRule> rule, List<WriterBackup> backups) throws IOException {
+        Map<BackupId, RetentionDecision> decisions = Retention.decide(rule, backups);
+        List<BackupId> expired = new ArrayList<>();
+        for (Map.Entry<BackupId, RetentionDecision> decision : decisions.entrySet()) {
+            BackupId newest = decisions.keySet().iterator().next();
+            if (decision.getValue() instanceof Delete delete
+                    && isOldEnough(decision.getKey(), newest, delete.rule().minAge())) {
+                expired.add(decision.getKey());
+            }
+        }
+        Collections.reverse(expired);
+        return expired;
+    }
+
+    /** Compares the times at which the store received two manifests. The clock of this node does not matter. */
+    private boolean isOldEnough(BackupId id, BackupId newest, Optional<Duration> minAge) throws IOException {
+        if (minAge.isEmpty()) {
+            return true;
+        }
+        Optional<Instant> written = repository.modifiedAt(new ManifestName(id));
+        Optional<Instant> latest = repository.modifiedAt(new ManifestName(newest));
+        return written.isPresent()
+                && latest.isPresent()
+                && Duration.between(written.get(), latest.get()).compareTo(minAge.get()) >= 0;
+    }
+
+    /**
+     * Deletes backups, unless they are in use or have become last copies.
+     *
+     * @param backups of the writer, if the last copies of tables must stay
+     * @return the deleted backups
+     */
+    private List<BackupId> delete(List<BackupId> ids, Optional<WriterBackups> backups) throws IOException {
+        BackupDeletion deletion = new BackupDeletion(context, repository);
+        BiConsumer<BackupId, String> rejected =
+                (id, reason) -> control.log("backup " + id + " was not deleted: " + reason);
+        List<BackupId> deleted = new ArrayList<>();
+        for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
+            control.throwIfStopped();
+            List<BackupId> next = ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE));
+            deleted.addAll(deletion.begin(next, backups, rejected));
+        }
+        if (!repository.isDryRun()) {
+            deleted.forEach(id -> control.log("backup " + id + " is not kept any longer"));
+        }
+        return deleted;
+    }
+}

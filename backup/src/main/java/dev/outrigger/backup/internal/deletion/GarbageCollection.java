@@ -1,0 +1,277 @@
+package dev.outrigger.backup.internal.deletion;
+
+import dev.outrigger.backup.internal.catalog.CatalogCache;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.LockRecord;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.names.RepositoryFile.LockName;
+import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.FileOwners;
+import dev.outrigger.backup.internal.repository.StoredLock;
+import dev.outrigger.backup.internal.retention.BackupTotals;
+import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Removes files from a location that certainly belong to no backup: files of deleted backups, files of dead writers, and unfinished writes.
+ *
+ * <pre>
+ *   lock of a dead writer ──► name of the manifest taken by a tombstone, if it is free ──► files removed that no manifest names ──► lock removed
+ * </pre>
+ *
+ * <p>A writer is dead if its job of this node has ended, or if an operator says so. Time does not matter. Writer and collection both need the
+ * name of the manifest, and the first one gets it. A writer that continues after it was declared dead cannot commit, and removes its files.
+ *
+ * <p>Can be repeated after a crash. Used by one thread, once. Two nodes may collect at the same time.
+ */
+public final class GarbageCollection {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+    private static final Duration LONG = Duration.ofDays(1);
+
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final String location;
+    private final CatalogCache cache;
+    private final Function<String, WriterState> jobs;
+    private final JobControl control;
+    private final BackupTotals totals = new BackupTotals();
+
+    /**
+     * @param cache tells which tombstones need not be read again
+     * @param jobs tells the state of a job of this node
+     */
+    public GarbageCollection(
+            BackupContext context,
+            BackupRepository repository,
+            CatalogCache cache,
+            Function<String, WriterState> jobs,
+            JobControl control) {
+        this.context = context;
+        this.repository = repository;
+        this.location = repository.location().toString();
+        this.cache = cache;
+        this.jobs = jobs;
+        this.control = control;
+    }
+
+    /**
+     * Checks that an unfinished backup exists that an operator may abort.
+     *
+     * @throws RejectedRequestException with {@code NOT_FOUND} if no lock with this id exists, {@code CONFLICT} if a job of this node is
+     *     writing the backup
+     * @throws IOException if the store fails
+     */
+    public void requireUnfinished(BackupId id) throws IOException, RejectedRequestException {
+        StoredLock found = repository
+                .locks()
+                .readOrMalformed(id)
+                .orElseThrow(() -> new RejectedRequestException(
+                        Reason.NOT_FOUND,
+                        "backup_id: '" + id.clientId() + "' (expected: one that is unfinished)."
+                                + " Leave out unfinished=true to delete a finished one"));
+        if (found.lock().filter(this::isWrittenHere).isPresent()) {
+            throw new RejectedRequestException(
+                    Reason.CONFLICT,
+                    "backup_id: '" + id.clientId()
+                            + "' (expected: one that no job is writing; cancel the job instead)");
+        }
+    }
+
+    private boolean isWrittenHere(LockRecord lock) {
+        return lock.nodeId().equals(context.nodeId()) && jobs.apply(lock.jobId()) == WriterState.RUNNING;
+    }
+
+    /**
+     * Runs the collection.
+     *
+     * @param givenUp an unfinished backup that an operator aborts, because its writer is dead
+     * @return what was removed
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next collection continues
+     * @throws IOException if the store fails; the next collection continues
+     */
+    public GcResult run(Optional<BackupId> givenUp) throws IOException {
+        return run(givenUp, List.of());
+    }
+
+    /**
+     * Does the same after a rule has deleted backups.
+     *
+     * @param expired count as deleted: in a dry run their tombstones were not stored
+     */
+    public GcResult run(Optional<BackupId> givenUp, Collection<BackupId> expired) throws IOException {
+        return new Run(givenUp, Set.copyOf(expired)).result();
+    }
+
+    /** Returns number and size of the backups that exist, after a collection or a dry run. */
+    public BackupTotals totals() {
+        return totals;
+    }
+
+    /** One pass over the backups, and one over their files. */
+    private final class Run {
+
+        private final Optional<BackupId> givenUp;
+        private final Set<BackupId> expired;
+        private final RemovalReport report = new RemovalReport(repository, control);
+        private final FileOwners owners =
+                new FileOwners(repository, context.newToken().hashCode());
+        private final Set<BackupId> locked = new HashSet<>();
+        private final BackupDeletion deletion = new BackupDeletion(context, repository);
+        private final List<BackupId> withoutFiles = new ArrayList<>();
+        private long orphans;
+
+        Run(Optional<BackupId> givenUp, Set<BackupId> expired) {
+            this.givenUp = givenUp;
+            this.expired = expired;
+        }
+
+        GcResult result() throws IOException {
+            repository.forEach(this::collect);
+            finishDeletions();
+            repository.forEach(this::removeLeftover);
+            report.files().collectUnfinished(owners);
+            return report.result(orphans);
+        }
+
+        /** Ignores objects that are neither a lock nor a manifest. The name of a lock is less than that of the manifest, so it comes first. */
+        private void collect(RepositoryFile file, StoredObject object) throws IOException {
+            control.throwIfStopped();
+            if (file instanceof LockName lock) {
+                locked.add(lock.id());
+                collect(lock.id(), repository.locks().readOrMalformed(lock.id()));
+            } else if (file instanceof ManifestName manifest && !locked.contains(manifest.id())) {
+                if (cache.isTombstone(location, object)) {
+                    owners.add(manifest.id());
+                } else if (collect(manifest.id(), Optional.empty())) {
+                    cache.putTombstone(location, object);
+                }
+            }
+        }
+
+        /** Returns whether the backup has a tombstone that does not change any more. */
+        private boolean collect(BackupId id, Optional<StoredLock> lock) throws IOException {
+            owners.add(id);
+            try {
+                Optional<Manifest> decided = decide(id, lock);
+                if (decided.isPresent()) {
+                    collect(decided.get(), lock);
+                }
+                boolean isFinal =
+                        decided.filter(found -> found.status().isFinal()).isPresent();
+                if (isFinal) {
+                    repository.commitOf(id, context).signTombstone(); // It stays for ever.
+                }
+                return isFinal;
+            } catch (BadManifestException e) {
+                report.leftAlone(id, String.valueOf(e.getMessage()));
+                return false;
+            }
+        }
+
+        /** Returns the manifest or tombstone of a backup, which is aborted first if its writer is certainly dead. */
+        private Optional<Manifest> decide(BackupId id, Optional<StoredLock> lock)
+                throws IOException, BadManifestException {
+
+            Optional<Manifest> decided = repository.manifests().readOrMalformed(id);
+            if (decided.isPresent() || lock.isEmpty() || !isStale(lock.get())) {
+                return decided;
+            }
+            Manifest tombstone = repository.commitOf(id, context).abort();
+            if (tombstone.status() == ManifestStatus.ABORTED) {
+                report.givenUp(id);
+                owners.addAborted(id);
+            }
+            return Optional.of(tombstone);
+        }
+
+        private void collect(Manifest decided, Optional<StoredLock> lock) throws IOException {
+            owners.add(decided);
+            if (decided.status().isBackup()) {
+                totals.add(decided);
+            }
+            if (lock.isPresent()) {
+                report.files().collectUnused(lock.get(), decided).forEach(owners::addRemoved);
+            }
+            if ((repository.isDryRun() && expired.contains(decided.id()))
+                    || decided.status() == ManifestStatus.DELETING) {
+                report.removeFiles(decided);
+                withoutFiles.add(decided.id());
+                if (withoutFiles.size() == BackupDeletion.MAX_AT_ONCE) {
+                    finishDeletions();
+                }
+            }
+        }
+
+        private void finishDeletions() throws IOException {
+            deletion.finish(withoutFiles, report);
+            withoutFiles.clear();
+        }
+
+        private boolean isStale(StoredLock lock) throws IOException {
+            if (givenUp.equals(Optional.of(lock.id()))) {
+                return lock.lock().filter(GarbageCollection.this::isWrittenHere).isEmpty();
+            }
+            if (lock.lock().isEmpty()) {
+                report.leftAlone(lock.id(), "its lock is unreadable, so an operator must abort it");
+                return false;
+            }
+            LockRecord owner = lock.lock().get();
+            if (!owner.nodeId().equals(context.nodeId())) {
+                reportIfOld(lock, owner);
+                return false;
+            }
+            WriterState writer = jobs.apply(owner.jobId());
+            if (writer == WriterState.UNKNOWN) {
+                report.leftAlone(
+                        lock.id(),
+                        "this node has no job " + owner.jobId() + ": another process with the node id " + owner.nodeId()
+                                + " may be writing it. If not, an operator must abort it");
+            }
+            return writer == WriterState.ENDED;
+        }
+
+        /** Warns of a backup that another node has not continued for a day. It may also write a large table. */
+        private void reportIfOld(StoredLock lock, LockRecord owner) throws IOException {
+            Instant now = context.clock().instant();
+            Instant written = repository.modifiedAt(new LockName(lock.id())).orElse(now);
+            if (Duration.between(written, now).compareTo(LONG) > 0) {
+                String reason = "node " + owner.nodeId() + " is writing it, but has finished no table since " + written
+                        + ". If that node is gone, send DELETE /backups/"
+                        + lock.id().clientId() + "?unfinished=true&location="
+                        + location.replace("%", "%25").replace("+", "%2B").replace("&", "%26");
+                report.leftAlone(lock.id(), reason);
+                LOG.warn("Files of backup {} stay: {}", lock.id().clientId(), reason);
+            }
+        }
+
+        /** Removes a file or the result of a verification that a process has written after the backup was deleted or aborted. */
+        private void removeLeftover(RepositoryFile file, StoredObject object) throws IOException {
+            if (file instanceof DataFileName data) {
+                orphans += report.files().collectIfOwnerless(data, owners) == FileOwners.Owner.UNKNOWN ? 1 : 0;
+            } else if (file instanceof VerificationName result && owners.isGone(result.id())) {
+                repository.records().remove(List.of(result));
+            }
+        }
+    }
+}

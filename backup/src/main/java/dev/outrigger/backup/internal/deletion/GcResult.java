@@ -1,0 +1,25 @@
+package dev.outrigger.backup.internal.deletion;
+
+import dev.outrigger.backup.internal.names.BackupId;
+import java.util.List;
+
+/**
+ * What a garbage collection has removed, or would remove in a dry run.
+ *
+ * @param deleted the deleted backups that are completely removed
+ * @param givenUp the aborted backups that are removed except for their tombstone
+ * @param leftAlone the backups that are not completely removed, because a file may belong to another backup, a manifest or lock is unreadable,
+ *     or another node has not finished them for a day
+ * @param files the number of removed archives and metadata files
+ * @param bytes the total size of these files
+ * @param abortedUploads the number of removed unfinished writes: open uploads and temporary files
+ * @param orphans the number of files with names of backups that no manifest and no lock names; they are kept
+ */
+public record GcResult(
+        List<BackupId> deleted,
+        List<BackupId> givenUp,
+        List<BackupId> leftAlone,
+        long files,
+        long bytes,
+        int abortedUploads,
+        long orphans) {}

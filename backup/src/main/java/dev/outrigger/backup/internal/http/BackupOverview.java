@@ -1,0 +1,192 @@
+package dev.outrigger.backup.internal.http;
+
+import dev.outrigger.backup.internal.catalog.BackupEntry;
+import dev.outrigger.backup.internal.catalog.BackupPage;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.jobs.MaintenanceService;
+import dev.outrigger.backup.internal.manifest.BackupMarker;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Lists the newest backups of all locations that this node knows: its roots, and those of its policies and jobs. If one fails, the others are
+ * listed. Waits only a short time for the slowest; after that, its last answer is used, so that a location with very many files is shown too.
+ * Safe for use by many threads.
+ */
+public final class BackupOverview {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** How long a request waits for the slowest location. */
+    private static final int MAX_WAIT_SECONDS = 3;
+
+    /** Jobs of the past can have written to hundreds of locations. */
+    private static final int MAX_THREADS = 16;
+
+    private static final Comparator<Found> NEWEST_FIRST =
+            Comparator.comparing(found -> found.entry().timestamp().orElse(Instant.MIN), Comparator.reverseOrder());
+
+    private final MaintenanceService maintenance;
+    private final Supplier<Set<Location>> locations;
+    private final Supplier<Optional<Instant>> nextBackup;
+    private final DaemonThreadPool threads = DaemonThreadPool.of("list", MAX_THREADS);
+
+    /** The queries that are not answered yet. So a location that hangs has one thread, however often it is asked. */
+    private final Map<Query, CompletableFuture<Listing>> running = new ConcurrentHashMap<>();
+
+    private final Map<Location, Answer> lastAnswers = new ConcurrentHashMap<>();
+
+    /** The locations that have failed last time. The status page asks every few seconds, and the log has each outage once. */
+    private final Set<Location> failing = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param locations returns the known locations
+     * @param nextBackup returns when the next scheduled backup is due
+     */
+    public BackupOverview(
+            MaintenanceService maintenance, Supplier<Set<Location>> locations, Supplier<Optional<Instant>> nextBackup) {
+        this.maintenance = maintenance;
+        this.locations = locations;
+        this.nextBackup = nextBackup;
+    }
+
+    /** A backup, and the restores that use it. */
+    record Found(BackupEntry entry, List<BackupMarker> restores) {}
+
+    /**
+     * The newest backups of all locations.
+     *
+     * @param backups the newest first; those with a corrupt manifest last
+     * @param truncated whether there are more
+     * @param locations why the backups at a location could not be listed now; empty if they were
+     * @param nextBackup when the next scheduled backup is due on this node
+     */
+    record Result(
+            List<Found> backups,
+            boolean truncated,
+            TreeMap<String, Optional<String>> locations,
+            Optional<Instant> nextBackup) {}
+
+    private record Query(Location location, int limit) {}
+
+    /** @param at when the answer came, in nanoseconds */
+    private record Answer(BackupPage page, long at) {
+
+        long ageSeconds() {
+            return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - at);
+        }
+    }
+
+    /**
+     * The backups at one location.
+     *
+     * @param error why they could not be listed now, for people
+     * @param page empty if they are unknown
+     */
+    private record Listing(Location location, Optional<String> error, Optional<BackupPage> page) {}
+
+    Result list(int limit) throws IOException {
+        List<Found> backups = new ArrayList<>();
+        boolean truncated = false;
+        TreeMap<String, Optional<String>> errors = new TreeMap<>();
+        for (Listing listing : listEach(limit)) {
+            errors.put(listing.location().toString(), listing.error());
+            if (listing.page().isPresent()) {
+                BackupPage page = listing.page().get();
+                truncated |= page.truncated();
+                page.backups()
+                        .forEach(entry ->
+                                backups.add(new Found(entry, page.restores().getOrDefault(entry.id(), List.of()))));
+            }
+        }
+        backups.sort(NEWEST_FIRST);
+        return new Result(
+                backups.subList(0, Math.min(limit, backups.size())),
+                truncated || backups.size() > limit,
+                errors,
+                nextBackup.get());
+    }
+
+    /** Lists the newest backups of each location. */
+    private List<Listing> listEach(int limit) throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
+        Map<Location, CompletableFuture<Listing>> answers = new LinkedHashMap<>();
+        for (Location location : locations.get()) {
+            answers.put(
+                    location,
+                    running.computeIfAbsent(
+                            new Query(location, limit),
+                            query -> CompletableFuture.supplyAsync(() -> answer(query), threads)));
+        }
+        List<Listing> listings = new ArrayList<>();
+        for (Map.Entry<Location, CompletableFuture<Listing>> answer : answers.entrySet()) {
+            listings.add(await(answer.getKey(), answer.getValue(), deadline));
+        }
+        return listings;
+    }
+
+    private Listing answer(Query query) {
+        try {
+            return list(query.location(), query.limit());
+        } finally {
+            running.remove(query);
+        }
+    }
+
+    private Listing list(Location location, int limit) {
+        try {
+            BackupPage page = maintenance.list(location, limit, Optional.empty());
+            lastAnswers.put(location, new Answer(page, System.nanoTime()));
+            failing.remove(location);
+            return new Listing(location, Optional.empty(), Optional.of(page));
+        } catch (IOException e) {
+            if (failing.add(location)) {
+                LOG.warn("The backups at {} cannot be listed", location, e);
+            }
+            return new Listing(location, Optional.of(Repositories.describe(e)), Optional.empty());
+        } catch (RejectedRequestException e) { // A job of the past, at a location that is not allowed any more.
+            return new Listing(location, Optional.ofNullable(e.getMessage()), Optional.empty());
+        }
+    }
+
+    private Listing await(Location location, CompletableFuture<Listing> answer, long deadline) throws IOException {
+        try {
+            return answer.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            return last(location);
+        } catch (InterruptedException e) {
+            throw Interrupts.toIoException(e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("unexpected failure", e);
+        }
+    }
+
+    private Listing last(Location location) {
+        Optional<Answer> last = Optional.ofNullable(lastAnswers.get(location));
+        String instead = last.map(answer -> "its backups are those of " + answer.ageSeconds() + " s ago")
+                .orElse("name the location to wait longer");
+        return new Listing(
+                location,
+                Optional.of("no answer within " + MAX_WAIT_SECONDS + " s; " + instead),
+                last.map(Answer::page));
+    }
+}

@@ -1,0 +1,136 @@
+package dev.outrigger.backup.internal.http;
+
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.task.TaskRefusedException;
+import dev.outrigger.backup.internal.task.TaskStoreException;
+import dev.outrigger.backup.store.DiskErrors;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.http.Handler;
+import dev.outrigger.http.Problem;
+import dev.outrigger.http.ProblemException;
+import dev.outrigger.http.Request;
+import dev.outrigger.json.JsonFormatException;
+import dev.outrigger.log.Log;
+import dev.outrigger.text.TypedValues;
+import java.io.IOException;
+
+/** Maps errors of backups and restores to HTTP responses. */
+public final class ErrorMapping {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    static final int RETRY_SECONDS = 5;
+    private static final Problem FULL = Problem.busy("Too many jobs wait", RETRY_SECONDS);
+    private static final Problem CLOSED = Problem.busy("The node is shutting down", RETRY_SECONDS);
+    private static final Problem STORE_FULL =
+            Problem.of(507, "There is no space left at the location. Free space there, or delete old backups");
+
+    private static final Problem STATE_FULL =
+            Problem.of(507, "The job cannot be recorded, since the node's state directory is full. Free space there");
+
+    private static final Problem STATE_UNUSABLE =
+            Problem.of(500, "The node cannot use its state directory; the log has the reason");
+
+    private ErrorMapping() {}
+
+    static ProblemException malformed(String message) {
+        return Problem.badRequest(message).asException();
+    }
+
+    /**
+     * Returns the constant whose name a client has sent, in any case.
+     *
+     * @param expected all of these names, for people
+     */
+    static <E extends Enum<E>> E constant(String field, String word, E[] constants, String expected) {
+        return TypedValues.constant(word, constants)
+                .orElseThrow(() -> malformed(field + ": unknown (expected: " + expected + ")"));
+    }
+
+    /** Reads a flag that decides what is deleted. Accepts only {@code true} and {@code false}, in any case. */
+    static boolean flag(String name, String word) {
+        if (!TypedValues.is(word, "true") && !TypedValues.is(word, "false")) {
+            throw malformed(name + ": unknown (expected: true or false)");
+        }
+        return TypedValues.is(word, "true");
+    }
+
+    /** Returns a handler that responds with a problem document when a request is rejected or the store fails. */
+    public static Handler wrap(Handler handler) {
+        return request -> {
+            try {
+                return handler.handle(request);
+            } catch (RejectedRequestException e) {
+                throw Problem.of(status(e.reason()), String.valueOf(e.getMessage()))
+                        .asException();
+            } catch (TaskRefusedException e) {
+                throw switch (e.reason()) {
+                    case FULL -> FULL.asException();
+                    case CLOSED -> CLOSED.asException();
+                };
+            } catch (TaskStoreException e) {
+                throw answer(e, request);
+            } catch (StoreFullException e) {
+                LOG.warn("Request {}: the location is full", request.requestId(), e);
+                throw STORE_FULL.asException();
+            } catch (IOException e) {
+                if (DiskErrors.isFull(e)) { // A full location throws the exception above.
+                    LOG.warn("Request {}: the state directory is full", request.requestId(), e);
+                    throw STATE_FULL.asException();
+                }
+                LOG.warn("Request {}: the store of backups failed", request.requestId(), e);
+                throw answer(e).asException();
+            }
+        };
+    }
+
+    private static Problem answer(IOException e) {
+        String error = Repositories.describe(e);
+        String sentence = Character.toUpperCase(error.charAt(0)) + error.substring(1);
+        return e instanceof StoreException store && store.isRefusal()
+                ? Problem.of(502, sentence)
+                : Problem.busy(sentence, RETRY_SECONDS);
+    }
+
+    private static RuntimeException answer(TaskStoreException e, Request request) {
+        if (e.reason() == TaskStoreException.Reason.CLOSED) {
+            return CLOSED.asException();
+        }
+        LOG.warn("Request {}: the state directory cannot be used", request.requestId(), e);
+        boolean full = e.getCause() instanceof IOException cause && DiskErrors.isFull(cause);
+        return (full ? STATE_FULL : STATE_UNUSABLE).asException();
+    }
+
+    /** Parses a request. */
+    @FunctionalInterface
+    public interface Parser<T> {
+
+        T parse() throws RejectedRequestException;
+    }
+
+    /**
+     * Parses values of a request. The message of an {@link IllegalArgumentException} is sent to the client, so the parser must only create
+     * value types, whose messages are safe.
+     */
+    public static <T> T parse(Parser<T> parser) throws RejectedRequestException {
+        try {
+            return parser.parse();
+        } catch (IllegalArgumentException | JsonFormatException e) {
+            throw malformed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static int status(RejectedRequestException.Reason reason) {
+        return switch (reason) {
+            case MALFORMED -> 400;
+            case NOT_ALLOWED -> 403;
+            case NOT_FOUND -> 404;
+            case CONFLICT -> 409;
+            case UNUSABLE -> 422;
+            case UNSUPPORTED -> 501;
+            case NO_SPACE -> 507;
+        };
+    }
+}

@@ -1,0 +1,192 @@
+package dev.outrigger.backup.internal.metrics;
+
+import dev.outrigger.backup.internal.repository.CompletedRehearsal;
+import dev.outrigger.backup.internal.repository.FileState;
+import dev.outrigger.backup.internal.retention.BackupTotals.Group;
+import dev.outrigger.backup.internal.retention.BackupTotals.Total;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.metrics.Labels;
+import dev.outrigger.metrics.MetricFamily;
+import dev.outrigger.metrics.MetricType;
+import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.task.Task;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Metrics of backups and restores. Safe for use by many threads. */
+public final class BackupMetrics {
+
+    private static final double MILLIS = 1_000;
+
+    private final TransferMetrics backup;
+    private final TransferMetrics restore;
+    private final LongAdder abortedUploads = new LongAdder();
+
+    private final LongAdder failedRehearsals = new LongAdder();
+    private final Map<Location, LocationSummary> locations = new ConcurrentHashMap<>();
+
+    public BackupMetrics(InstantSource clock) {
+        this.backup = new TransferMetrics(clock);
+        this.restore = new TransferMetrics(clock);
+    }
+
+    public TransferMetrics backup() {
+        return backup;
+    }
+
+    public TransferMetrics restore() {
+        return restore;
+    }
+
+    public LocationSummary at(Location location) {
+        return locations.computeIfAbsent(location, any -> new LocationSummary());
+    }
+
+    public void recordFailedRehearsal() {
+        failedRehearsals.increment();
+    }
+
+    /** Reads the recorded jobs of earlier processes, so that the time of the last backup is known after a restart. */
+    public void readHistory(Stream<Task> backups, Stream<Task> restores) {
+        backup.readHistory(backups);
+        restore.readHistory(restores);
+    }
+
+    public void recordAbortedUploads(long uploads) {
+        abortedUploads.add(uploads);
+    }
+
+    /** Returns the backups of each writer and rule at all locations. */
+    private List<Map.Entry<Group, Total>> groupTotals() {
+        Map<Group, Total> sums =
+                new TreeMap<>(Comparator.comparing(Group::writer).thenComparing(Group::rule));
+        summaries()
+                .forEach(summary -> summary.totals().forEach((group, total) -> sums.merge(group, total, Total::plus)));
+        return List.copyOf(sums.entrySet());
+    }
+
+    private static Labels labels(Map.Entry<Group, Total> group) {
+        return Labels.of(
+                "writer", group.getKey().writer(), "rule", group.getKey().rule());
+    }
+
+    /**
+     * Describes the last backup for people.
+     *
+     * @param failures describes the latest backups that are not complete
+     */
+    public String lastBackup(Optional<String> failures) {
+        String good = backup.lastSuccess()
+                .map(age -> "the last one that this node remembers was completed " + ago(age))
+                .orElse("this node remembers none that was completed");
+        long damaged = damaged().count();
+        return good
+                + failures.map(text -> "; " + text).orElse("")
+                + (damaged > 0 ? "; damaged backups: " + damaged : "");
+    }
+
+    private static String ago(Duration age) {
+        if (age.toHours() == 0) {
+            return Math.max(0, age.toMinutes()) + " min ago";
+        }
+        return age.isNegative() ? "in the future: a clock is or was wrong" : age.toHours() + " h ago";
+    }
+
+    /**
+     * Returns the metrics of backups and restores, whose names begin with a prefix.
+     *
+     * @param latestFailure creates the metric of the latest backup from its name
+     */
+    public MetricsSource metrics(String prefix, Function<String, MetricFamily> latestFailure) {
+        List<MetricFamily> families = new ArrayList<>(backup.families(prefix + "_backup", "backups"));
+        families.addAll(restore.families(prefix + "_restore", "restores"));
+        families.add(latestFailure.apply(prefix + "_backup_latest_failure_timestamp_seconds"));
+        families.add(MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_shards",
+                "Backup files that were missing or corrupt when they were last read.",
+                () -> List.of(FileState.values()),
+                state -> Labels.of("state", state.label()),
+                state -> damaged()
+                        .mapToLong(files -> state == FileState.MISSING ? files.missing() : files.corrupt())
+                        .sum()));
+        families.addAll(rehearsalFamilies(prefix + "_backup"));
+        families.add(MetricFamily.counter(
+                prefix + "_backup_aborted_uploads_total",
+                "Incomplete uploads that were removed.",
+                abortedUploads::sum));
+        families.add(MetricFamily.gauge(
+                prefix + "_backup_orphans",
+                "Backup files that belong to no backup, as of the last garbage collection.",
+                () -> summaries().mapToLong(LocationSummary::orphans).sum()));
+        families.add(MetricFamily.gauge(
+                prefix + "_backup_oldest_restore_seconds",
+                "Age of the oldest restore of any node that still uses a backup, as of the last garbage collection.",
+                () -> summaries()
+                        .mapToLong(summary -> summary.longestRestore().toSeconds())
+                        .max()
+                        .orElse(0)));
+        families.add(MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_stored",
+                "Backups at the locations of this node, as of its last retention or garbage collection job.",
+                this::groupTotals,
+                BackupMetrics::labels,
+                group -> group.getValue().backups()));
+        families.add(MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_stored_bytes",
+                "Size of the backups at the locations of this node, as of its last retention or garbage collection job.",
+                this::groupTotals,
+                BackupMetrics::labels,
+                group -> group.getValue().bytes()));
+        return MetricsSource.of("backup", families);
+    }
+
+    private List<MetricFamily> rehearsalFamilies(String prefix) {
+        return List.of(
+                MetricFamily.gauge(
+                        prefix + "_proven_timestamp_seconds",
+                        "Time of the last successful restore rehearsal; 0 if there was none.",
+                        () -> ofLastRehearsal(last -> last.provenAt().toEpochMilli())),
+                MetricFamily.gauge(
+                        prefix + "_proven_duration_seconds",
+                        "Duration of the last successful restore rehearsal: the recovery time.",
+                        () -> ofLastRehearsal(last -> last.duration().toMillis())),
+                MetricFamily.gauge(
+                        prefix + "_proven_data_timestamp_seconds",
+                        "Start time of the backup in the last successful restore rehearsal: the recovery point.",
+                        () -> ofLastRehearsal(last -> last.dataTime().toEpochMilli())),
+                MetricFamily.counter(
+                        prefix + "_prove_failures_total", "Failed restore rehearsals.", failedRehearsals::sum));
+    }
+
+    /** Returns a time or a duration of the last rehearsal, in seconds; 0 if there was none. */
+    private double ofLastRehearsal(ToLongFunction<CompletedRehearsal> millis) {
+        return summaries()
+                .flatMap(summary -> summary.rehearsal().stream())
+                .max(Comparator.comparing(CompletedRehearsal::provenAt))
+                .map(last -> millis.applyAsLong(last) / MILLIS)
+                .orElse(0.0);
+    }
+
+    /** Returns the counts of each damaged backup. */
+    private Stream<LocationSummary.FileCounts> damaged() {
+        return summaries().flatMap(summary -> summary.damaged().stream());
+    }
+
+    private Stream<LocationSummary> summaries() {
+        return locations.values().stream();
+    }
+}

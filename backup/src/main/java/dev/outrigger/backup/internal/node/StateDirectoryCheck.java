@@ -1,0 +1,76 @@
+package dev.outrigger.backup.internal.node;
+
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthCheck;
+import dev.outrigger.health.HealthResult;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The check {@code backup-state}: writes a small file into the state directory, without which no backup or restore can start, and names
+ * the plans of restores that cannot be read. Not critical, since the node serves its data all the same. Called by one thread at a time.
+ */
+public final class StateDirectoryCheck implements HealthCheck {
+
+    /** The name of the check. */
+    public static final String NAME = "backup-state";
+
+    /** The options of the check. */
+    public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
+
+    private static final int PROBE_BYTES = 4096;
+
+    private final Path directory;
+    private final Supplier<List<String>> unreadablePlans;
+    private final Runnable writable;
+
+    /**
+     * @param directory the state directory
+     * @param unreadablePlans returns where they are
+     * @param writable called each time that the directory can be written
+     */
+    public StateDirectoryCheck(Path directory, Supplier<List<String>> unreadablePlans, Runnable writable) {
+        this.unreadablePlans = unreadablePlans;
+        this.writable = writable;
+        this.directory = directory.toAbsolutePath();
+    }
+
+    @Override
+    public HealthResult check() {
+        if (!Files.isDirectory(directory)) {
+            return HealthResult.unhealthy("no backup or restore can start: the directory " + directory + " is gone")
+                    .withAction("First solve the problem that removed it. The node creates it when it starts");
+        }
+        Path probe = directory.resolve(".probe");
+        try {
+            try {
+                Files.write(probe, new byte[PROBE_BYTES]);
+            } finally {
+                Files.deleteIfExists(probe);
+            }
+            writable.run();
+            return checkPlans();
+        } catch (AccessDeniedException e) {
+            return HealthResult.unhealthy("no backup or restore can start: permission denied in " + directory)
+                    .withAction("Let the user of this process write to " + directory + " and all that is in it");
+        } catch (IOException e) {
+            return HealthResult.unhealthy("no backup or restore can start: " + e.getMessage())
+                    .withAction("Free space on the disk of " + directory + ". If it has space, repair the disk");
+        }
+    }
+
+    private HealthResult checkPlans() {
+        List<String> plans = unreadablePlans.get();
+        if (plans.isEmpty()) {
+            return HealthResult.healthy();
+        }
+        String others = plans.size() > 1 ? ", and " + (plans.size() - 1) + " more" : "";
+        return HealthResult.unhealthy("a restore cannot continue, so tables may be missing. Its plan cannot be read: "
+                        + plans.get(0) + others)
+                .withAction("Look whether a table is missing, and request the restore again. Then delete the plan");
+    }
+}

@@ -1,0 +1,81 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.backup.store.AllowedLocations;
+import dev.outrigger.backup.store.DirectoryStore;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.LocationNotAllowedException;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.PartBuffers;
+import dev.outrigger.backup.store.S3Connection;
+import dev.outrigger.backup.store.S3Location;
+import dev.outrigger.backup.store.S3Store;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Opens the stores of allowed locations. All buckets share one client, which is created for the first of them and closed with this object.
+ * Safe for use by many threads.
+ */
+public final class ObjectStores implements AutoCloseable {
+
+    private final AllowedLocations allowedLocations;
+    private final S3Settings settings;
+    private final Path partDirectory;
+
+    // Guarded by this.
+    private Optional<S3Connection> connection = Optional.empty();
+    private boolean closed;
+
+    /**
+     * Creates no client yet.
+     *
+     * @param roots the allowed locations
+     * @param settings of the S3 client, for roots that are buckets
+     * @param partDirectory for parts of large uploads that do not fit into memory; need not exist, and nobody else uses it
+     */
+    public ObjectStores(AllowedLocations roots, S3Settings settings, Path partDirectory) {
+        this.allowedLocations = roots;
+        this.settings = settings;
+        this.partDirectory = partDirectory;
+    }
+
+    /**
+     * Opens a store. Resolves the links of a directory, but does not connect to a server.
+     *
+     * @throws LocationNotAllowedException if it is not under a root
+     * @throws IOException if the location cannot be checked, or the client cannot be created, for example without a region
+     */
+    public ObjectStore open(Location location) throws IOException {
+        allowedLocations.check(location);
+        if (location instanceof S3Location s3) {
+            return new S3Store(connection(), s3);
+        }
+        return new DirectoryStore((FileLocation) location, allowedLocations);
+    }
+
+    private synchronized S3Connection connection() throws IOException {
+        if (closed) {
+            throw new StoreException("stores: closed (expected: open)");
+        }
+        if (connection.isEmpty()) {
+            PartBuffers buffers = new PartBuffers(partDirectory, PartBuffers.MAX_PARTS);
+            buffers.removeLeftovers();
+            connection = Optional.of(S3Connection.open(settings, buffers));
+        }
+        return connection.get();
+    }
+
+    /** Closes the client. Open stores fail afterwards. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (connection.isPresent()) { // a method reference would load the AWS SDK, which may be missing
+            connection.get().close();
+        }
+        connection = Optional.empty();
+    }
+}

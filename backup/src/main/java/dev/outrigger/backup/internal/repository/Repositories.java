@@ -1,0 +1,130 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.LocationFormatException;
+import dev.outrigger.backup.store.LocationNotAllowedException;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Opens repositories. Checks that a location is below an allowed root, and probes a store before the first write. Safe for use by many
+ * threads.
+ */
+public final class Repositories implements BackupRepository.Opener {
+
+    private static final String UNAVAILABLE = "the store of backups does not answer, or refuses";
+
+    private final StoreOpener opener;
+    private final ManifestSigner signer;
+    private final Consumer<BackupRepository> whenOpened;
+    private final String nodeId;
+    private final boolean unconditionalAllowed;
+
+    /** The capabilities of each probed location. */
+    private final Map<Location, StoreCapabilities> knownCapabilities = new ConcurrentHashMap<>();
+
+    /** One lock for each location, so that this node does not probe a location twice at the same time. */
+    private final Map<Location, Object> probeLocks = new ConcurrentHashMap<>();
+
+    /**
+     * @param whenOpened receives each repository before its user does; must not throw
+     * @param unconditionalAllowed whether stores without conditional writes are accepted
+     */
+    public Repositories(
+            StoreOpener opener,
+            ManifestSigner signer,
+            Consumer<BackupRepository> whenOpened,
+            String nodeId,
+            boolean unconditionalAllowed) {
+        this.opener = opener;
+        this.signer = signer;
+        this.whenOpened = whenOpened;
+        this.nodeId = nodeId;
+        this.unconditionalAllowed = unconditionalAllowed;
+    }
+
+    /** Opens the store at an allowed location. */
+    @FunctionalInterface
+    public interface StoreOpener {
+
+        /**
+         * Opens the store; the caller closes it.
+         *
+         * @throws LocationNotAllowedException if the location is not below a root
+         */
+        ObjectStore open(Location location) throws IOException;
+    }
+
+    /** Returns the error of a job whose store failed. Clients may read it. */
+    public static String describe(IOException failure) {
+        if (failure.getCause() instanceof OutOfMemoryError) {
+            return "this node has no memory left for the data of backups";
+        }
+        return failure instanceof StoreException store && !store.reason().isEmpty()
+                ? UNAVAILABLE + ": " + store.reason()
+                : UNAVAILABLE;
+    }
+
+    /** Parses the location of a request. */
+    public static Location parseLocation(String text) throws RejectedRequestException {
+        try {
+            return Location.parse(text);
+        } catch (LocationFormatException e) {
+            throw new RejectedRequestException(Reason.MALFORMED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Opens the repository at a location; the caller closes it. */
+    public BackupRepository open(Location location) throws IOException, RejectedRequestException {
+        try {
+            BackupRepository repository = new BackupRepository(location, opener.open(location), signer);
+            whenOpened.accept(repository);
+            return repository;
+        } catch (LocationNotAllowedException e) {
+            throw new RejectedRequestException(Reason.NOT_ALLOWED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public BackupRepository open(String location) throws IOException, RejectedRequestException {
+        return open(parseLocation(location));
+    }
+
+    /**
+     * Returns the capabilities of a store. The first call for a location probes it.
+     *
+     * @throws RejectedRequestException if the store is not suitable for writing
+     */
+    public StoreCapabilities capabilities(BackupRepository repository) throws IOException, RejectedRequestException {
+        StoreCapabilities capabilities = probe(repository);
+        if (!capabilities.conditionalPut() && !unconditionalAllowed) {
+            throw new RejectedRequestException(
+                    Reason.UNSUPPORTED,
+                    "location: '" + repository.location()
+                            + "' has no conditional writes (expected: a store that honours If-None-Match, or a host that"
+                            + " calls allowUnconditionalStore())");
+        }
+        return capabilities;
+    }
+
+    /** Probes a location once in each process. That also removes the files that an interrupted probe of an earlier process has left. */
+    public StoreCapabilities probe(BackupRepository repository) throws IOException {
+        Location location = repository.location();
+        synchronized (probeLocks.computeIfAbsent(location, key -> new Object())) {
+            StoreCapabilities capabilities = knownCapabilities.get(location);
+            if (capabilities == null) {
+                capabilities = repository.probe(nodeId);
+                knownCapabilities.put(location, capabilities);
+            }
+            return capabilities;
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.outrigger.backup.internal.retention;
+
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Location;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The backup policies of all locations. Immutable.
+ *
+ * @param policies at most one for each location
+ */
+public record BackupPolicies(List<BackupPolicy> policies) {
+
+    /** @throws IllegalArgumentException if a location has two policies, or a retention rule is malformed */
+    public BackupPolicies {
+        policies = List.copyOf(policies);
+        Set<String> locations = new HashSet<>();
+        for (BackupPolicy policy : policies) {
+            if (!locations.add(policy.location())) {
+                throw new IllegalArgumentException(
+                        "policy: '" + policy.location() + "' (expected: one policy for each location)");
+            }
+            RetentionRule.of(policy);
+        }
+    }
+
+    public Optional<BackupPolicy> at(Location location) {
+        return policies.stream()
+                .filter(policy -> policy.location().equals(location.toString()))
+                .findFirst();
+    }
+
+    /** Returns the name of the retention rule for scheduled backups at a location; empty if there is no policy. */
+    public Optional<RuleName> rule(Location location) {
+        return at(location).map(BackupPolicy::rule).map(RuleName::new);
+    }
+
+    /** Returns the retention rule of a location, if it has one. */
+    public Optional<RetentionRule> retention(Location location) {
+        return at(location).flatMap(RetentionRule::of);
+    }
+
+    /** Returns the locations that have a policy. */
+    public List<Location> locations() {
+        List<Location> locations = new ArrayList<>();
+        policies.forEach(policy -> locations.add(Location.parse(policy.location())));
+        return locations;
+    }
+}

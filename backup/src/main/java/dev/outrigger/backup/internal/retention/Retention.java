@@ -1,0 +1,133 @@
+package dev.outrigger.backup.internal.retention;
+
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.retention.RetentionDecision.Delete;
+import dev.outrigger.backup.internal.retention.RetentionDecision.Keep;
+import dev.outrigger.backup.spi.TableName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which backups of a writer a rule may delete. Two things are necessary:
+ * <ul>
+ * <li>The backup was made for the rule, and enough newer good ones were.
+ * <li>It has the last copy of no table. Of each table two copies stay: the newest that is not known to be damaged, and the newest that a
+ *     verification found undamaged. All backups of the writer count here. A table that later backups do not have is taken for lost, until
+ *     somebody {@linkplain DroppedTables declares} that it was dropped. If all copies of a table are damaged, all of them stay.
+ * </ul>
+ *
+ * <p>Order comes from sequence numbers. No clock matters here. Stateless.
+ */
+public final class Retention {
+
+    private Retention() {}
+
+    /**
+     * Decides about all backups of a writer.
+     *
+     * @param rule that is applied; empty for none
+     * @param backups all backups of one writer, in any order
+     * @return the decisions, for the newest backup first
+     */
+    public static Map<BackupId, RetentionDecision> decide(Optional<RetentionRule> rule, List<WriterBackup> backups) {
+        List<WriterBackup> newestFirst =
+                backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
+        Map<BackupId, String> lastCopies = lastCopies(newestFirst);
+        Map<BackupId, RetentionDecision> decisions = new LinkedHashMap<>();
+        Set<TableName> newerTables = new HashSet<>();
+        long newerGood = 0;
+        for (WriterBackup backup : newestFirst) {
+            Optional<String> lastCopy = Optional.ofNullable(lastCopies.get(backup.id()))
+                    .map(reason -> reason + ifDropped(backup, newerTables));
+            newerTables.addAll(backup.tables());
+            Optional<RetentionRule> own = rule.filter(known -> backup.rule().equals(Optional.of(known.name())));
+            if (own.isEmpty()) {
+                decisions.put(backup.id(), new Keep(withoutRule(backup.rule())));
+                continue;
+            }
+            decisions.put(backup.id(), decide(own.get(), newerGood, lastCopy));
+            newerGood += backup.isDamaged() ? 0 : 1;
+        }
+        return decisions;
+    }
+
+    /** Returns the decisions as texts for people. */
+    public static Map<BackupId, String> describe(Optional<RetentionRule> rule, List<WriterBackup> backups) {
+        return decide(rule, backups).entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().description()));
+    }
+
+    /** Tells what to do if a table is missing on purpose. */
+    private static String ifDropped(WriterBackup backup, Set<TableName> newerTables) {
+        return backup.tables().stream()
+                .filter(table -> !newerTables.contains(table))
+                .findFirst()
+                .map(table -> ". Newer backups do not have table " + table
+                        + ". If it was dropped on purpose: PUT /dropped-tables/" + table.encoded())
+                .orElse("");
+    }
+
+    private static String withoutRule(Optional<RuleName> rule) {
+        return rule.map(name -> "this node has no rule " + name).orElse("no rule applies to it");
+    }
+
+    private static RetentionDecision decide(RetentionRule rule, long newerGood, Optional<String> lastCopy) {
+        if (newerGood < rule.newerBackups()) {
+            return new Keep("newer good backups of rule " + rule.name() + ": " + newerGood + " (expected: >= "
+                    + rule.newerBackups() + ")");
+        }
+        return lastCopy.<RetentionDecision>map(Keep::new).orElseGet(() -> new Delete(rule));
+    }
+
+    /**
+     * Tells why a backup must not be deleted by mistake, whether it is new or old. An operator may still want that.
+     *
+     * @param backups all backups of one writer, in any order
+     * @return empty if others have copies of all its tables that are as good
+     */
+    public static Optional<String> lastCopy(WriterBackup backup, List<WriterBackup> backups) {
+        List<WriterBackup> othersFirst = new ArrayList<>(backups);
+        othersFirst.remove(backup);
+        othersFirst.add(backup); // As if it were the oldest, so that any other copy counts before its own.
+        return Optional.ofNullable(lastCopies(othersFirst).get(backup.id()));
+    }
+
+    /** Returns the backups that have a copy of a table which must stay, and the reason. */
+    public static Map<BackupId, String> lastCopies(List<WriterBackup> newestFirst) {
+        Map<BackupId, String> reasons = new HashMap<>();
+        Set<TableName> good = new HashSet<>();
+        Set<TableName> verified = new HashSet<>();
+        for (WriterBackup backup : newestFirst) {
+            for (TableName table : backup.tables()) {
+                if (backup.damagedTables().isEmpty() && !good.contains(table)) {
+                    reasons.putIfAbsent(
+                            backup.id(),
+                            "it may have the last good copy of table " + table + ", since not all its damage is known");
+                }
+                if (backup.isGood(table) && good.add(table)) {
+                    reasons.putIfAbsent(backup.id(), "it has the last good copy of table " + table);
+                }
+                if (backup.isVerified() && verified.add(table)) {
+                    reasons.putIfAbsent(backup.id(), "it has the last verified copy of table " + table);
+                }
+            }
+        }
+        for (WriterBackup backup : newestFirst) {
+            backup.tables().stream()
+                    .filter(table -> !good.contains(table))
+                    .findFirst()
+                    .ifPresent(
+                            table -> reasons.putIfAbsent(backup.id(), "all copies of table " + table + " are damaged"));
+        }
+        return reasons;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.outrigger.backup.internal.retention;
+
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.spi.TableName;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A backup of one writer, as its retention sees it.
+ *
+ * @param id of the backup
+ * @param sequence orders the backups of the writer
+ * @param rule that may delete the backup; empty if only an operator may
+ * @param sizeBytes the total size of its files
+ * @param tables that the backup has completely, without those that were dropped on purpose
+ * @param verification what the last verification found; empty if the backup was never verified
+ * @param damagedTables of which a file is known to be damaged; empty if the backup is damaged, and not all its damage is known
+ */
+public record WriterBackup(
+        BackupId id,
+        long sequence,
+        Optional<RuleName> rule,
+        long sizeBytes,
+        List<TableName> tables,
+        Optional<Outcome> verification,
+        Optional<Set<TableName>> damagedTables) {
+
+    public static final Comparator<WriterBackup> NEWEST_FIRST = Comparator.comparingLong(WriterBackup::sequence)
+            .thenComparing(WriterBackup::id)
+            .reversed();
+
+    /** Returns the backup without some of its tables. */
+    WriterBackup without(Set<TableName> dropped) {
+        List<TableName> others =
+                tables.stream().filter(table -> !dropped.contains(table)).toList();
+        return new WriterBackup(id, sequence, rule, sizeBytes, others, verification, damagedTables);
+    }
+
+    boolean isDamaged() {
+        return verification.equals(Optional.of(Outcome.DAMAGED));
+    }
+
+    /** Returns whether no file of a table is known to be damaged. */
+    boolean isGood(TableName table) {
+        return damagedTables.filter(damaged -> !damaged.contains(table)).isPresent();
+    }
+
+    boolean isVerified() {
+        return verification.filter(Outcome::isFine).isPresent();
+    }
+}

@@ -1,0 +1,237 @@
+package dev.outrigger.backup.internal.retention;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.VerificationRecords;
+import dev.outrigger.backup.internal.repository.WriterIndex;
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The backups of one writer at a location, by its index: what a deletion decides from, and what the list of backups explains. Used by one
+ * thread, once; reads several manifests at once, on other threads.
+ */
+public final class WriterBackups {
+
+    private static final int PARALLEL_READS = 4;
+
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final WriterName writer;
+    private final WriterIndex index;
+    private final StoredManifests manifests;
+    private final VerificationRecords verifications;
+    private final List<WriterBackup> backups = new ArrayList<>();
+
+    /** One instance of each name: a thousand backups of a thousand tables would need a million. */
+    private final Map<TableName, TableName> tableNames = new ConcurrentHashMap<>();
+
+    private final List<IndexEntry> unused = new ArrayList<>();
+    private Optional<DroppedTables> dropped = Optional.empty();
+
+    /** The results of verifications when the backups were read. */
+    private Map<BackupId, List<VerificationName>> results = Map.of();
+
+    public WriterBackups(BackupContext context, BackupRepository repository, WriterName writer) {
+        this.context = context;
+        this.repository = repository;
+        this.writer = writer;
+        this.index = repository.index();
+        this.manifests = repository.manifests();
+        this.verifications = repository.verifications();
+    }
+
+    /**
+     * What retention needs from the manifest of a backup.
+     *
+     * @param tables those that the backup has completely
+     */
+    public record Summary(Optional<BackupOrigin> origin, long sizeBytes, List<TableName> tables) {}
+
+    /**
+     * Reads all backups, without the copies of tables that were dropped on purpose.
+     *
+     * @return ascending by sequence number and id
+     * @throws BadManifestException if a manifest is malformed or has a wrong signature
+     * @throws IOException if the store fails
+     */
+    public List<WriterBackup> read() throws IOException, BadManifestException {
+        // Before the index, which then has every backup that a declaration names, while it exists.
+        dropped = Optional.of(DroppedTables.read(context, repository, writer));
+        List<IndexEntry> entries = index.entries(writer);
+        results = verifications.of(entries.stream().map(IndexEntry::id).collect(Collectors.toSet()));
+        List<BadManifestException> malformed = Collections.synchronizedList(new ArrayList<>());
+        List<Callable<Optional<WriterBackup>>> work = new ArrayList<>();
+        for (IndexEntry entry : entries) {
+            work.add(() -> {
+                try {
+                    return backup(entry, readSummary(entry.id()));
+                } catch (BadManifestException e) {
+                    malformed.add(e);
+                    return Optional.empty();
+                }
+            });
+        }
+        List<Optional<WriterBackup>> found =
+                new ShardThreads("list", Math.min(PARALLEL_READS, context.parallelShards())).runIo(work);
+        if (!malformed.isEmpty()) {
+            throw malformed.get(0);
+        }
+        for (int i = 0; i < found.size(); i++) {
+            IndexEntry entry = entries.get(i);
+            found.get(i).ifPresentOrElse(backups::add, () -> unused.add(entry));
+        }
+        if (!entries.isEmpty()) {
+            unused.remove(entries.get(entries.size() - 1)); // The next backup needs a greater number.
+        }
+        return known();
+    }
+
+    /**
+     * Tells people when a rule may delete each backup. Reads no manifest, so no deletion may decide from this.
+     *
+     * @param entries the index of the writer
+     * @param knownResults of verifications
+     * @param summaries of the backups that exist
+     */
+    public Map<BackupId, String> describe(
+            Optional<RetentionRule> rule,
+            List<IndexEntry> entries,
+            Map<BackupId, List<VerificationName>> knownResults,
+            Map<BackupId, Summary> summaries)
+            throws IOException {
+        dropped = Optional.of(DroppedTables.read(context, repository, writer));
+        results = knownResults;
+        for (IndexEntry entry : entries) {
+            backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
+        }
+        return Retention.describe(rule, known());
+    }
+
+    /** Returns what {@link #read} has returned. */
+    public List<WriterBackup> known() {
+        return backups.stream().map(dropped.orElseThrow()::removeFrom).toList();
+    }
+
+    /** Returns a backup of which somebody has found damage since the backups were read. */
+    public Optional<BackupId> damagedSinceRead() throws IOException {
+        return verifications.of(backups.stream().map(WriterBackup::id).collect(Collectors.toSet())).values().stream()
+                .flatMap(List::stream)
+                .filter(name -> name.outcome() == Outcome.DAMAGED)
+                .filter(name -> !results.getOrDefault(name.id(), List.of()).contains(name))
+                .map(VerificationName::id)
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Returns the newest backup that is not known to be damaged. Reads no other manifest than is necessary. */
+    public Optional<BackupId> newestGood() throws IOException {
+        List<IndexEntry> entries = index.entries(writer);
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            BackupId id = entries.get(i).id();
+            try {
+                if (readSummary(id).filter(isFor(entries.get(i))).isPresent()
+                        && verifications.of(id).stream().noneMatch(name -> name.outcome() == Outcome.DAMAGED)) {
+                    return Optional.of(id);
+                }
+            } catch (BadManifestException e) {
+                // An older backup may be good.
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the backups that have a copy of a table, dropped or not, after they were read. */
+    List<BackupId> copies(TableName table) {
+        return backups.stream()
+                .filter(backup -> backup.tables().contains(table))
+                .map(WriterBackup::id)
+                .toList();
+    }
+
+    /** Returns empty for a tombstone. */
+    private Optional<Summary> readSummary(BackupId id) throws IOException, BadManifestException {
+        try {
+            return manifests
+                    .readOrMalformed(id)
+                    .filter(manifest -> manifest.status().isBackup())
+                    .map(manifest -> new Summary(
+                            manifest.origin(),
+                            manifest.sizeBytes(),
+                            manifest.completedTables().stream()
+                                    .map(table -> tableNames.computeIfAbsent(table.name(), name -> name))
+                                    .toList()));
+        } catch (BadManifestException e) {
+            throw new BadManifestException("backup " + id + ": " + e.getMessage());
+        }
+    }
+
+    /** Accepts the backup for which an entry was written. */
+    private Predicate<Summary> isFor(IndexEntry entry) {
+        return summary -> summary.origin()
+                .filter(origin -> origin.writer().equals(writer) && origin.sequence() == entry.sequence())
+                .isPresent();
+    }
+
+    private Optional<WriterBackup> backup(IndexEntry entry, Optional<Summary> stored) throws IOException {
+        Optional<Summary> found = stored.filter(isFor(entry));
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        Summary summary = found.get();
+        List<VerificationName> own = results.getOrDefault(entry.id(), List.of());
+        return Optional.of(new WriterBackup(
+                entry.id(),
+                entry.sequence(),
+                summary.origin().orElseThrow().rule(),
+                summary.sizeBytes(),
+                summary.tables(),
+                own.stream().max(VerificationName.VALIDITY).map(VerificationName::outcome),
+                verifications.damagedTables(summary.tables(), own)));
+    }
+
+    /** Removes the declarations about dropped tables of which no copy is left. */
+    public void removeUnusedDeclarations(Set<BackupId> deleted) throws IOException {
+        Set<BackupId> existing = backups.stream()
+                .map(WriterBackup::id)
+                .filter(id -> !deleted.contains(id))
+                .collect(Collectors.toSet());
+        if (dropped.isPresent()) {
+            dropped.get().removeUnused(existing);
+        }
+    }
+
+    /** Removes the index entries of backups that did not exist when they were read, unless they are being written. */
+    public void removeUnusedEntries() throws IOException {
+        for (IndexEntry entry : unused) {
+            if (!isWritten(entry.id())) {
+                index.remove(entry);
+            }
+        }
+    }
+
+    /** Tells whether a backup is being written, or was committed since it was read. */
+    private boolean isWritten(BackupId id) throws IOException {
+        // A writer removes its lock after the commit, so the order matters.
+        return repository.locks().isLocked(id) || manifests.state(id).mayExist();
+    }
+}

@@ -1,0 +1,136 @@
+package dev.outrigger.backup.internal.verify;
+
+import static java.util.Comparator.naturalOrder;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+
+/** Verifies all backups at a location, one after the other. Used by one thread, once. */
+public final class Scrub {
+
+    /** After this many failures in a row, the store counts as failed. */
+    private static final int MAX_CONSECUTIVE_FAILURES = 3;
+
+    private final BackupRepository repository;
+    private final Consumer<BackupVerifier.Verified> listener;
+    private final JobControl control;
+    private final BackupVerifier verifier;
+
+    private final List<BackupVerifier.Verified> results = new ArrayList<>();
+    private final List<IOException> failures = new ArrayList<>();
+    private int consecutiveFailures;
+
+    /**
+     * @param listener called after each backup, also if the scrub fails later
+     */
+    public Scrub(
+            BackupContext context,
+            BackupRepository repository,
+            Consumer<BackupVerifier.Verified> listener,
+            JobControl control) {
+        this.repository = repository;
+        this.listener = listener;
+        this.control = control;
+        this.verifier = new BackupVerifier(context, repository, control);
+    }
+
+    /**
+     * The result of a scrub.
+     *
+     * @param backups the number of verified backups
+     * @param fine the number of undamaged files
+     * @param missing the number of missing files
+     * @param corrupt the number of corrupt files; a corrupt manifest counts as one
+     * @param damaged the results of the damaged backups, sorted by id
+     * @param stored whether all results are stored beside the backups
+     */
+    public record Result(
+            int backups, long fine, long missing, long corrupt, List<VerificationResult> damaged, boolean stored) {
+
+        static Result of(List<BackupVerifier.Verified> verified) {
+            List<VerificationResult> results =
+                    verified.stream().map(BackupVerifier.Verified::result).toList();
+            return new Result(
+                    results.size(),
+                    results.stream().mapToLong(VerificationResult::fine).sum(),
+                    results.stream().mapToLong(VerificationResult::missing).sum(),
+                    results.stream().mapToLong(VerificationResult::corrupt).sum(),
+                    results.stream().filter(result -> !result.isFine()).toList(),
+                    verified.stream().allMatch(BackupVerifier.Verified::stored));
+        }
+    }
+
+    /**
+     * Verifies the backups that exist at the start. Begins with those whose last verification is the oldest: if each scrub is interrupted, every
+     * backup has its turn all the same.
+     *
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
+     * @throws IOException if the store fails. If it fails for one backup only, the other backups are verified first
+     */
+    public Result run() throws IOException {
+        List<BackupId> ids = new ArrayList<>();
+        Map<BackupId, Instant> verifiedAt = new HashMap<>();
+        repository.forEach((file, object) -> {
+            if (file instanceof ManifestName manifest) {
+                ids.add(manifest.id());
+            } else if (file instanceof VerificationName name) {
+                verifiedAt.merge(name.id(), name.time(), BinaryOperator.maxBy(naturalOrder()));
+            }
+        });
+        ids.sort(Comparator.comparing(id -> verifiedAt.getOrDefault(id, Instant.MIN)));
+        verifier.announceTotal(ids);
+        for (BackupId id : ids) {
+            control.throwIfStopped();
+            verify(id);
+        }
+        throwFirst();
+        return Result.of(results);
+    }
+
+    private void verify(BackupId id) throws IOException {
+        try {
+            BackupVerifier.Verified verified = verifier.verify(id);
+            results.add(verified);
+            listener.accept(verified);
+            consecutiveFailures = 0;
+        } catch (RejectedRequestException e) {
+            control.log("backup " + id + " is none any more"); // A tombstone, or deleted since the scrub started.
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            failures.add(e);
+            control.log("backup " + id + " could not be read");
+            // Backups that the store refuses to return are never verified, so they come first in each scrub.
+            boolean refused = e instanceof StoreException failure && failure.isRefusal();
+            if (!refused && ++consecutiveFailures == MAX_CONSECUTIVE_FAILURES) {
+                throwFirst();
+            }
+        }
+    }
+
+    private void throwFirst() throws IOException {
+        Optional<IOException> first = failures.stream().findFirst();
+        if (first.isPresent()) {
+            failures.stream().skip(1).forEach(first.get()::addSuppressed);
+            throw first.get();
+        }
+    }
+}
