@@ -2,8 +2,8 @@ package dev.outrigger.backup;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.archive.Compression;
-import dev.outrigger.backup.internal.archive.ZstdNativeLibrary;
+import dev.outrigger.backup.internal.archive.tar.Compression;
+import dev.outrigger.backup.internal.archive.tar.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.cluster.ClusterMember;
 import dev.outrigger.backup.internal.cluster.PeerClient;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;

@@ -22,7 +22,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.TestDirectoryStore;
+import dev.outrigger.backup.store.file.TestDirectoryStore;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.StressRun;

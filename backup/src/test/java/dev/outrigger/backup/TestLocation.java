@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.archive.Compression;
+import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.context.BackupContext;

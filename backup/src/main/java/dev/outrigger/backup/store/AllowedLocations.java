@@ -49,7 +49,7 @@ public final class AllowedLocations {
      *
      * @throws LocationNotAllowedException if it is not under a root
      */
-    Path resolve(FileLocation location) throws IOException {
+    public Path resolve(FileLocation location) throws IOException {
         Path directory = toRealPath(location);
         for (FileLocation root : fileRoots().toList()) {
             if (Files.isDirectory(root.directory())

@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** Reads an object of known length. Throws an {@link EOFException} if the source ends early, and ignores bytes after the end. */
-final class ExactInputStream extends InputStream {
+public final class ExactInputStream extends InputStream {
 
     private final InputStream in;
     private final StoredObject object;
     private final Runnable abort;
     private long remaining;
 
-    ExactInputStream(InputStream in, StoredObject object) {
+    public ExactInputStream(InputStream in, StoredObject object) {
         this(in, object, 0, () -> {});
     }
 
@@ -22,7 +22,7 @@ final class ExactInputStream extends InputStream {
      * @param position the number of bytes before the first one of the source
      * @param abort called before the source is closed, if bytes are left to read
      */
-    ExactInputStream(InputStream in, StoredObject object, long position, Runnable abort) {
+    public ExactInputStream(InputStream in, StoredObject object, long position, Runnable abort) {
         this.in = in;
         this.object = object;
         this.abort = abort;

@@ -9,9 +9,9 @@ import java.util.TreeSet;
  *
  * @param shortest the prefixes, without those that begin with another one
  */
-record NamePrefixes(NavigableSet<String> shortest) {
+public record NamePrefixes(NavigableSet<String> shortest) {
 
-    static NamePrefixes of(Collection<String> prefixes) {
+    public static NamePrefixes of(Collection<String> prefixes) {
         NavigableSet<String> shortest = new TreeSet<>();
         for (String prefix : new TreeSet<>(prefixes)) {
             // All texts that begin with a prefix follow it directly.
@@ -23,7 +23,7 @@ record NamePrefixes(NavigableSet<String> shortest) {
     }
 
     /** Returns whether a name begins with one of the prefixes. */
-    boolean match(String name) {
+    public boolean match(String name) {
         String prefix = shortest.floor(name);
         return prefix != null && name.startsWith(prefix);
     }

@@ -19,7 +19,7 @@ public record ObjectName(String value) implements Comparable<ObjectName> {
     }
 
     /** Returns whether a text is the name of an object. A directory may contain other files. */
-    static boolean isValid(String text) {
+    public static boolean isValid(String text) {
         if (text.isEmpty() || text.startsWith(".") || text.length() > MAX_BYTES) {
             return false;
         }

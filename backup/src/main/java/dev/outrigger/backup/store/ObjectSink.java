@@ -21,7 +21,7 @@ public abstract class ObjectSink extends OutputStream {
         FAILED
     }
 
-    ObjectSink(ObjectName name) {
+    protected ObjectSink(ObjectName name) {
         this.name = name;
     }
 
@@ -69,10 +69,10 @@ public abstract class ObjectSink extends OutputStream {
         release(state == State.COMMITTED);
     }
 
-    abstract void append(byte[] bytes, int offset, int length) throws IOException;
+    protected abstract void append(byte[] bytes, int offset, int length) throws IOException;
 
-    abstract StoredObject complete() throws IOException;
+    protected abstract StoredObject complete() throws IOException;
 
     /** Called by each {@link #close()}. */
-    abstract void release(boolean committed) throws IOException;
+    protected abstract void release(boolean committed) throws IOException;
 }

@@ -42,7 +42,7 @@ public record S3Location(String bucket, String prefix) implements Location {
     }
 
     /** Returns the beginning of every key at the location: the prefix and a slash, or an empty text. */
-    String keyPrefix() {
+    public String keyPrefix() {
         return prefix.isEmpty() ? "" : prefix + "/";
     }
 

@@ -30,7 +30,7 @@ public class StoreException extends IOException {
     }
 
     /** Creates an exception whose reason clients may read, for a failure that can pass. */
-    StoreException(String message, String reason) {
+    public StoreException(String message, String reason) {
         super(message);
         this.reason = reason;
         this.refusal = false;
@@ -42,7 +42,7 @@ public class StoreException extends IOException {
      * @param reason contains no secret and no path of the machine
      * @param refusal whether another attempt would fail too, until somebody changes a setting
      */
-    StoreException(String message, String reason, boolean refusal, Throwable cause) {
+    public StoreException(String message, String reason, boolean refusal, Throwable cause) {
         super(message, cause);
         this.reason = reason;
         this.refusal = refusal;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.UUID;
 
 /** Tests the capabilities of a store that backups depend on. */
-final class StoreProbe {
+public final class StoreProbe {
 
     private static final int MAX_LEFTOVERS = 1_000;
 
@@ -15,31 +15,31 @@ final class StoreProbe {
     private final String prefix;
 
     /** @param owner names the caller */
-    StoreProbe(ObjectStore store, String owner) {
+    public StoreProbe(ObjectStore store, String owner) {
         this.store = store;
         this.prefix = "outrigger-probe-" + UUID.nameUUIDFromBytes(owner.getBytes(UTF_8)) + "-";
     }
 
     /** Removes the objects of an earlier probe of the same owner whose process died. */
-    void removeLeftovers() throws IOException {
+    public void removeLeftovers() throws IOException {
         for (StoredObject left : store.list(prefix, "", MAX_LEFTOVERS)) {
             store.delete(left.name());
         }
     }
 
     /** Returns the prefix of the names of all objects of this probe. */
-    String prefix() {
+    public String prefix() {
         return prefix;
     }
 
     /** Returns an unused name for a temporary object. */
-    ObjectName newName() {
+    public ObjectName newName() {
         return new ObjectName(prefix + UUID.randomUUID());
     }
 
     /** A write that must not replace an object. */
     @FunctionalInterface
-    interface ConditionalWrite {
+    public interface ConditionalWrite {
 
         void write(ObjectName name, byte[] content) throws IOException;
     }
@@ -49,7 +49,7 @@ final class StoreProbe {
      *
      * @throws IOException if the store cannot be written to, or a listing does not show a new object
      */
-    boolean supportsConditionalPut(ConditionalWrite put) throws IOException {
+    public boolean supportsConditionalPut(ConditionalWrite put) throws IOException {
         ObjectName name = newName();
         try {
             boolean supported = firstWriteIsConditional(put, name);

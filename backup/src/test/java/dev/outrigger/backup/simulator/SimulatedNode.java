@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.TestRepository;
-import dev.outrigger.backup.internal.archive.Compression;
+import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store;
 
+import dev.outrigger.backup.store.file.LinkedObject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -270,7 +271,7 @@ public final class MemoryStore implements ObjectStore {
         }
 
         @Override
-        void append(byte[] bytes, int offset, int length) throws IOException {
+        protected void append(byte[] bytes, int offset, int length) throws IOException {
             runWithHook(Operation.WRITE, name.value(), () -> {
                 written.write(bytes, offset, length);
                 return length;
@@ -278,7 +279,7 @@ public final class MemoryStore implements ObjectStore {
         }
 
         @Override
-        StoredObject complete() throws IOException {
+        protected StoredObject complete() throws IOException {
             return runWithHook(Operation.COMMIT, name.value(), () -> {
                 StoredObject object = contents.putIfAbsent(name, written.toByteArray());
                 contents.end(this);
@@ -288,7 +289,7 @@ public final class MemoryStore implements ObjectStore {
         }
 
         @Override
-        void release(boolean committed) throws IOException {
+        protected void release(boolean committed) throws IOException {
             if (!ended) {
                 runWithHook(Operation.ABORT, name.value(), () -> {
                     contents.end(this);

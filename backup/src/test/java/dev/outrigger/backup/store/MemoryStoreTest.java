@@ -15,7 +15,7 @@ class MemoryStoreTest extends ObjectStoreContract {
     private final MemoryStore sharedStore = new MemoryStore();
 
     @Override
-    ObjectStore open() {
+    protected ObjectStore open() {
         return sharedStore.newClient();
     }
 

@@ -27,10 +27,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract of every store. */
-abstract class ObjectStoreContract {
+public abstract class ObjectStoreContract {
 
     /** More than any test writes. */
-    static final long MAX_BYTES = 1 << 30;
+    public static final long MAX_BYTES = 1 << 30;
 
     private static final ObjectName NAME = new ObjectName("shard-0-users-b1.tar.zst");
     private static final byte[] HELLO = "hello".getBytes(UTF_8);
@@ -39,15 +39,15 @@ abstract class ObjectStoreContract {
     private ObjectStore store;
 
     /** Opens the location of this test, which is empty at first. Each call returns a new store. */
-    abstract ObjectStore open() throws Exception;
+    protected abstract ObjectStore open() throws Exception;
 
     @BeforeEach
-    final void openStore() throws Exception {
+    protected final void openStore() throws Exception {
         store = open();
     }
 
     @AfterEach
-    final void closeStore() {
+    protected final void closeStore() {
         store.close();
     }
 
@@ -342,34 +342,34 @@ abstract class ObjectStoreContract {
         assertNothingIsLeft();
     }
 
-    final ObjectStore store() {
+    protected final ObjectStore store() {
         return store;
     }
 
-    final StoredObject write(ObjectName name, byte[] content) throws IOException {
+    protected final StoredObject write(ObjectName name, byte[] content) throws IOException {
         try (ObjectSink sink = store.create(name, MAX_BYTES)) {
             sink.write(content);
             return sink.commit();
         }
     }
 
-    final byte[] contentOf(ObjectName name) throws IOException {
+    protected final byte[] contentOf(ObjectName name) throws IOException {
         try (InputStream in = store.read(name).orElseThrow()) {
             return in.readAllBytes();
         }
     }
 
     /** Reads an object that may be replaced at the same time. */
-    byte[] contentWhileReplaced(ObjectName name) throws IOException {
+    protected byte[] contentWhileReplaced(ObjectName name) throws IOException {
         return contentOf(name);
     }
 
-    final void assertNothingIsLeft() throws IOException {
+    protected final void assertNothingIsLeft() throws IOException {
         assertThat(store.list("", "", 10)).isEmpty();
         assertThat(store.removeUnfinished("", true)).isZero();
     }
 
-    static byte[] content(int bytes) {
+    public static byte[] content(int bytes) {
         byte[] content = new byte[bytes];
         new Random(bytes).nextBytes(content);
         return content;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.backup.store.file.DirectoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.archive;
 
+import dev.outrigger.backup.internal.archive.tar.EntryName;
+
 /**
  * A file in the list at the beginning of an archive.
  *

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.archive;
 
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;

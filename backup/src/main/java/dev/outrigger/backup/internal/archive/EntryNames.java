@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.archive;
 
+import dev.outrigger.backup.internal.archive.tar.EntryName;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

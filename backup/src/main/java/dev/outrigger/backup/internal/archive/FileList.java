@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.archive;
 
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.archive.tar.EntryName;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;

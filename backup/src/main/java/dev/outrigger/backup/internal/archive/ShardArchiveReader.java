@@ -1,5 +1,11 @@
 package dev.outrigger.backup.internal.archive;
 
+import dev.outrigger.backup.internal.archive.tar.ArchiveInput;
+import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.archive.tar.EntryName;
+import dev.outrigger.backup.internal.archive.tar.TarEntry;
+import dev.outrigger.backup.internal.archive.tar.TarHeader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,5 +1,10 @@
 package dev.outrigger.backup.internal.archive;
 
+import dev.outrigger.backup.internal.archive.tar.ArchiveOutput;
+import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.archive.tar.Compression;
+import dev.outrigger.backup.internal.archive.tar.EntryName;
+import dev.outrigger.backup.internal.archive.tar.TarHeader;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;

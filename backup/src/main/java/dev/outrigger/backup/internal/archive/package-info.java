@@ -1,6 +1,6 @@
 /**
- * The archive of one shard: a tar compressed with zstd. Written and read as a stream, so the memory does not depend on the size of the
- * shard.
+ * The archive of one shard: its header, files and checksums in a compressed tar. Written and read as a stream, so the memory does not depend
+ * on the size of the shard.
  */
 @NullMarked
 package dev.outrigger.backup.internal.archive;

@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.cluster.restore.ClusterRestores;
+import dev.outrigger.backup.internal.cluster.restore.FollowRestoreTask;
+import dev.outrigger.backup.internal.cluster.restore.Reconciler;
+import dev.outrigger.backup.internal.cluster.restore.ReconcilerThread;
 import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.http.JobResponse;
 import dev.outrigger.backup.internal.jobs.BackupService;

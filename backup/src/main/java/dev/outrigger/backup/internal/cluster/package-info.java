@@ -1,4 +1,4 @@
-/** Backup and restore in a cluster: assigns shards to members, coordinates restores, and calls other members. */
+/** Backups and rehearsals in a cluster: assigns shards to members, and calls other members. */
 @NullMarked
 package dev.outrigger.backup.internal.cluster;
 

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.context;
 
-import dev.outrigger.backup.internal.archive.Compression;
+import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.BackupSource;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.archive.Digests;
 import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.archive.tar.Digests;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;

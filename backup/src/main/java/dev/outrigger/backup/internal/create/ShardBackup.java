@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.archive.ArchiveHeader;
-import dev.outrigger.backup.internal.archive.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ShardThreads;

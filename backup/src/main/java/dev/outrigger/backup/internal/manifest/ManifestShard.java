@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
-import dev.outrigger.backup.internal.archive.ArchiveSummary;
+import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
-import dev.outrigger.backup.internal.archive.Digests;
+import dev.outrigger.backup.internal.archive.tar.Digests;
 import java.security.MessageDigest;
 
 /**

@@ -37,7 +37,7 @@ public final class ShardDownload {
      *
      * @throws StoreException if the store fails
      * @throws BadManifestException if the archive does not exist, or contains another shard
-     * @throws dev.outrigger.backup.internal.archive.CorruptArchiveException if the archive differs from its manifest
+     * @throws dev.outrigger.backup.internal.archive.tar.CorruptArchiveException if the archive differs from its manifest
      * @throws IOException if the files cannot be written
      * @throws InterruptedException if the thread was interrupted
      */

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.restore;
 
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
-import dev.outrigger.backup.internal.archive.CorruptArchiveException;
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.ShardThreads;

@@ -4,6 +4,8 @@ import static dev.outrigger.backup.internal.archive.TestArchive.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.spi.Throttle;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.archive.tar.EntryName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import static dev.outrigger.backup.internal.archive.TestArchive.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.ByteArrayInputStream;

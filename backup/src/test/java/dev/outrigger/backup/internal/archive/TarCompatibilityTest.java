@@ -4,6 +4,7 @@ import static dev.outrigger.backup.internal.archive.TestArchive.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.testing.Programs;
 import java.nio.file.Files;

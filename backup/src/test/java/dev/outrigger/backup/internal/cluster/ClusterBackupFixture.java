@@ -8,7 +8,7 @@ import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
 import dev.outrigger.backup.TestRepository;
-import dev.outrigger.backup.internal.archive.Compression;
+import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupRequest;

@@ -5,6 +5,8 @@ import static dev.outrigger.backup.internal.cluster.ClusterBackupFixture.UPPER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.FaultInjector;
+import dev.outrigger.backup.internal.cluster.restore.ClusterRestoreFixture;
+import dev.outrigger.backup.internal.cluster.restore.ClusterRestoreTest;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.restore.RestoreFixture;
 import dev.outrigger.backup.internal.restore.RestoreMode;

@@ -14,7 +14,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ParallelHook;
 import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.TestDirectoryStore;
+import dev.outrigger.backup.store.file.TestDirectoryStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.TestDirectoryStore;
+import dev.outrigger.backup.store.file.TestDirectoryStore;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;

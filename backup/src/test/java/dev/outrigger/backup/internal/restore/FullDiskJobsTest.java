@@ -9,7 +9,7 @@ import dev.outrigger.backup.StoredBackup;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.TmpfsMount;
-import dev.outrigger.backup.internal.archive.Compression;
+import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;

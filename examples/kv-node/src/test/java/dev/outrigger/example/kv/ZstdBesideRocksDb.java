@@ -1,7 +1,7 @@
 package dev.outrigger.example.kv;
 
 import dev.outrigger.backup.internal.archive.ArchiveHeader;
-import dev.outrigger.backup.internal.archive.Compression;
+import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.spi.ShardDescription;

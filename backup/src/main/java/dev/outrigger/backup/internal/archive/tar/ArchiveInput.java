@@ -1,0 +1,98 @@
+package dev.outrigger.backup.internal.archive.tar;
+
+import com.github.luben.zstd.RecyclingBufferPool;
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/**
+ * Reads a tar compressed with zstd.
+ *
+ * <pre>
+ *   in ─► stored: count, hash ─► frames ─► zstd ─► raw: count ─► tar: headers, files
+ * </pre>
+ *
+ * <p>Any failure is a {@link CorruptArchiveException}, unless the source stream itself has failed. Not thread-safe. Holds native memory
+ * until it is closed.
+ */
+public final class ArchiveInput implements AutoCloseable {
+
+    private final ArchiveSummary expected;
+    private final HashedInput stored;
+    private final ZstdInputStreamNoFinalizer zstd;
+    private final RawInput raw;
+    private final TarEntries entries;
+
+    public ArchiveInput(InputStream in, ArchiveSummary expected) throws IOException {
+        this.expected = expected;
+        stored = new HashedInput(in, expected.bytes());
+        zstd = new ZstdInputStreamNoFinalizer(new FramedInput(stored), RecyclingBufferPool.INSTANCE);
+        raw = new RawInput(zstd, expected.rawBytes());
+        entries = new TarEntries(raw);
+    }
+
+    /** Returns the next entry; empty at the end of the tar. Called after the content of the previous entry was read. */
+    public Optional<TarEntry> next() throws IOException {
+        return decode(() -> Optional.ofNullable(entries.next()));
+    }
+
+    /** Reads a part of an entry's content. Fills the given part of the buffer. */
+    public void readFully(byte[] buffer, int length) throws IOException {
+        int got = decode(() -> raw.readNBytes(buffer, 0, length));
+        if (got < length) {
+            throw new CorruptArchiveException("tar: cut short within an entry (expected: as many bytes as it says)");
+        }
+    }
+
+    /** Reads on after the last entry, where no data may follow. Returns false at the end. */
+    public boolean readTail(byte[] buffer) throws IOException {
+        int got = decode(() -> raw.read(buffer, 0, buffer.length));
+        for (int i = 0; i < got; i++) {
+            if (buffer[i] != 0) {
+                throw new CorruptArchiveException("tar: something follows its end (expected: nothing)");
+            }
+        }
+        return got > 0;
+    }
+
+    /** Returns how many bytes of the tar were read. */
+    public long rawBytes() {
+        return raw.bytes();
+    }
+
+    /** Compares the lengths and the hash with the expected ones. Called at the end. */
+    public void verify() throws CorruptArchiveException {
+        require("archive bytes", stored.bytes(), expected.bytes());
+        require("archive raw bytes", raw.bytes(), expected.rawBytes());
+        require("archive sha256", stored.sha256(), expected.sha256());
+    }
+
+    private static void require(String what, Object found, Object expected) throws CorruptArchiveException {
+        if (!found.equals(expected)) {
+            throw new CorruptArchiveException(what + ": " + found + " (expected: " + expected + ")");
+        }
+    }
+
+    private <T> T decode(IoSupplier<T> step) throws IOException {
+        try {
+            return step.get();
+        } catch (CorruptArchiveException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            stored.rethrowFailure();
+            throw new CorruptArchiveException("archive: malformed or cut short (expected: a tar in zstd)", e);
+        }
+    }
+
+    @FunctionalInterface
+    private interface IoSupplier<T> {
+        T get() throws IOException;
+    }
+
+    /** Releases the native memory. The source stream stays open. */
+    @Override
+    public void close() throws IOException {
+        zstd.close();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.outrigger.backup.internal.archive.tar;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/** Reads the tar from the decompressor, and counts it. Returns no more bytes than expected. Not thread-safe. */
+final class RawInput extends InputStream {
+
+    private final InputStream in;
+    private final long maxBytes;
+    private long bytes;
+
+    RawInput(InputStream in, long maxBytes) {
+        this.in = new BufferedInputStream(in, (int) Math.max(1, Math.min(64 << 10, maxBytes)));
+        this.maxBytes = maxBytes;
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) throws IOException {
+        int got = in.read(target, offset, length);
+        bytes += Math.max(0, got);
+        if (bytes > maxBytes) {
+            throw new CorruptArchiveException("archive: more raw bytes (expected: " + maxBytes + ")");
+        }
+        return got;
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    /** Returns how many bytes were read. */
+    long bytes() {
+        return bytes;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.outrigger.backup.internal.archive.tar;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the headers of a tar. A header of one block in the usual form is parsed here, which saves a fifth of the time for an archive of
+ * small files. The library parses all other headers. The content of files does not pass through the library.
+ *
+ * <p>Headers are checked before the library gets them, because it trusts them: it reads as much as a header says, recurses for each header
+ * about another header, and creates sparse files of any length.
+ *
+ * <p>Not thread-safe.
+ */
+final class TarEntries {
+
+    /** The maximum length of the text about an entry: names, times, attributes. */
+    private static final int MAX_TEXT_BYTES = 1 << 20;
+
+    private final RawInput raw;
+
+    TarEntries(RawInput raw) {
+        this.raw = raw;
+    }
+
+    /**
+     * Returns the next entry. Called after the content of the previous entry was read.
+     *
+     * @return {@code null} at the end of the tar
+     * @throws CorruptArchiveException if a header is not allowed in this archive format
+     * @throws IOException if the library cannot parse a header
+     */
+    @Nullable
+    TarEntry next() throws IOException {
+        readExactly((int) (-raw.bytes() & (TarHeader.BYTES - 1))); // The padding after the previous content.
+        byte[] block = readExactly(TarHeader.BYTES);
+        TarHeader header = new TarHeader(block);
+        if (header.isEmpty()) {
+            return null;
+        }
+        return switch (header.kind()) {
+            case FILE -> header.isPlain() ? header.plainEntry() : parseWithLibrary(block);
+            case DIRECTORY -> parseWithLibrary(block);
+            case PAX, LONG_NAME -> parseWithLibrary(readExtendedHeader(block, header));
+        };
+    }
+
+    /** Reads a header about an entry, its text, and the header of the entry. */
+    private byte[] readExtendedHeader(byte[] block, TarHeader header) throws IOException {
+        long length = header.textBytes();
+        if (length > MAX_TEXT_BYTES) {
+            throw new CorruptArchiveException(
+                    "tar: a header of " + length + " bytes (expected: <= " + MAX_TEXT_BYTES + ")");
+        }
+        int blocks = (int) ((length + TarHeader.BYTES - 1) / TarHeader.BYTES);
+        byte[] text = readExactly(blocks * TarHeader.BYTES);
+        checkText(header.kind(), text, (int) length);
+        byte[] own = readExactly(TarHeader.BYTES);
+        requireEntry(new TarHeader(own));
+        ByteArrayOutputStream all = new ByteArrayOutputStream(block.length + text.length + own.length);
+        all.writeBytes(block);
+        all.writeBytes(text);
+        all.writeBytes(own);
+        return all.toByteArray();
+    }
+
+    private static void checkText(TarHeader.Kind kind, byte[] text, int length) throws CorruptArchiveException {
+        if (kind == TarHeader.Kind.PAX) {
+            PaxRecords.check(text, 0, length);
+        } else if (length == 0 || text[0] == '/') {
+            throw new CorruptArchiveException("tar: an absolute name, or none (expected: a relative path)");
+        }
+    }
+
+    private static void requireEntry(TarHeader header) throws CorruptArchiveException {
+        if (header.isEmpty()) {
+            throw new CorruptArchiveException("tar: a header about nothing (expected: an entry behind it)");
+        }
+        switch (header.kind()) {
+            case FILE, DIRECTORY -> {}
+            case PAX, LONG_NAME ->
+                throw new CorruptArchiveException("tar: several headers for one entry (expected: one)");
+        }
+    }
+
+    private static TarEntry parseWithLibrary(byte[] headers) throws IOException {
+        try (TarArchiveInputStream tar =
+                new TarArchiveInputStream(new ByteArrayInputStream(headers), TarHeader.BYTES, UTF_8.name())) {
+            TarArchiveEntry entry = tar.getNextEntry();
+            if (entry == null) {
+                throw new CorruptArchiveException("tar: a header without an entry (expected: one)");
+            }
+            return new TarEntry(entry.getName(), entry.isDirectory(), entry.getSize());
+        }
+    }
+
+    private byte[] readExactly(int length) throws IOException {
+        byte[] bytes = raw.readNBytes(length);
+        if (bytes.length < length) {
+            throw new CorruptArchiveException("tar: cut short (expected: blocks of zeros at its end)");
+        }
+        return bytes;
+    }
+}

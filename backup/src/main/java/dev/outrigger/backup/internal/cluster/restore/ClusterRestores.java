@@ -1,0 +1,131 @@
+package dev.outrigger.backup.internal.cluster.restore;
+
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.jobs.JobServices;
+import dev.outrigger.backup.internal.jobs.RestoreService;
+import dev.outrigger.backup.internal.jobs.RestoreTask;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.restore.RestorePlan;
+import dev.outrigger.backup.internal.task.TaskRefusedException;
+import dev.outrigger.backup.internal.task.TaskStoreException;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskState;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/** Submits restores that all members of a cluster run, and manages their jobs on this member. Safe for use by many threads. */
+public final class ClusterRestores implements RestoreService.Coordinator, Reconciler.Node {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final ClusterPlanner planner;
+    private final ShardPlacement placement;
+
+    /** Restores whose plan is not stored or whose job is not recorded yet. */
+    private final Set<RestoreId> submitting = ConcurrentHashMap.newKeySet();
+
+    private final JobServices services;
+    private final Predicate<RestoreId> isRehearsal;
+
+    /** @param isRehearsal tells whether a rehearsal with this id runs on this member now */
+    public ClusterRestores(JobServices services, ShardPlacement placement, Predicate<RestoreId> isRehearsal) {
+        this.services = services;
+        this.planner = new ClusterPlanner(services.restore(), placement);
+        this.placement = placement;
+        this.isRehearsal = isRehearsal;
+    }
+
+    @Override
+    public boolean isHere(TableName table, int shard) throws Exception {
+        return placement.replicas(table, shard).contains(placement.self());
+    }
+
+    @Override
+    public Task submit(RestorePlan plan) throws IOException, RejectedRequestException {
+        submitting.add(plan.restore());
+        try {
+            return planner.publish(plan, () -> enqueue(plan.restore()));
+        } finally {
+            submitting.remove(plan.restore());
+        }
+    }
+
+    private Task enqueue(RestoreId restore) {
+        return RestoreTask.enqueue(services.queue(), restore);
+    }
+
+    @Override
+    public BackupRepository open(String location) throws IOException, RejectedRequestException {
+        return services.repositories().open(location);
+    }
+
+    @Override
+    public void transferred(long bytes) {
+        services.metrics().restore().transferred(bytes);
+    }
+
+    @Override
+    public void progress(long doneBytes, long totalBytes) {
+        services.restoreGate().progress(doneBytes, totalBytes);
+    }
+
+    @Override
+    public void setMissingTables(Map<RestoreId, Set<TableName>> tables) {
+        services.restoreGate().replaceAll(tables);
+    }
+
+    @Override
+    public boolean isBeingSubmitted(RestoreId restore) {
+        return submitting.contains(restore);
+    }
+
+    @Override
+    public boolean hasActiveJob(RestoreId restore) {
+        return jobs(restore).stream().anyMatch(job -> !job.state().isFinal());
+    }
+
+    @Override
+    public boolean isCanceled(RestoreId restore) {
+        List<Task> jobs = jobs(restore);
+        return !jobs.isEmpty() && jobs.stream().allMatch(ClusterRestores::wasCanceled);
+    }
+
+    /** A canceled job fails if it cannot cancel its plan. */
+    private static boolean wasCanceled(Task job) {
+        return job.state() == TaskState.CANCELED || (job.state() == TaskState.FAILED && job.cancelRequested());
+    }
+
+    @Override
+    public void ensureJob(RestoreId restore) {
+        if (isBeingSubmitted(restore) || !jobs(restore).isEmpty()) {
+            return;
+        }
+        try {
+            enqueue(restore);
+        } catch (TaskRefusedException | TaskStoreException e) {
+            LOG.warn("The job of restore {} could not be recorded yet", restore, e);
+        }
+    }
+
+    @Override
+    public boolean isRehearsal(RestoreId restore) {
+        return isRehearsal.test(restore);
+    }
+
+    @Override
+    public void endProtection(RestorePlan plan) {
+        services.protection().end(plan.location(), plan.backup(), plan.restore(), plan.outcome());
+    }
+
+    private List<Task> jobs(RestoreId restore) {
+        return RestoreTask.jobs(services.queue(), restore);
+    }
+}

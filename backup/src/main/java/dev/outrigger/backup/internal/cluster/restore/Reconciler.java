@@ -1,0 +1,264 @@
+package dev.outrigger.backup.internal.cluster.restore;
+
+import dev.outrigger.backup.internal.cluster.restore.RestoreWorkers.Kind;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.restore.MemberRestore;
+import dev.outrigger.backup.internal.restore.OrphanedStaging;
+import dev.outrigger.backup.internal.restore.PlannedTable;
+import dev.outrigger.backup.internal.restore.RestorePlan;
+import dev.outrigger.backup.internal.restore.RestorePlans;
+import dev.outrigger.backup.internal.restore.TableState;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.RestoreTarget.Staging;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the restore plans of a cluster on one member. Every member has a reconciler, and none waits for another.
+ *
+ * <pre>
+ *                     each member stages its shards,              one compare-and-set           each member swaps,
+ *                     verifies and records them                   by any member                 drops the old, records that
+ *   staging ────────────────────────────────────► staged ───────────────────────────► live ──────────────────────────► done
+ *      │ ▲                                          │ │
+ *      │ └────────── replicas have moved ───────────┘ │
+ *      └───────────── corrupt, no space, canceled ────┴──► failed: each member removes its staged files
+ * </pre>
+ *
+ * <p>A live table never goes back to another state. The plan is removed when no remaining member has work to do. Its coordinator removes it
+ * after recording the outcome in its job. If the coordinator has left the cluster, any member removes it.
+ *
+ * <p>{@link #reconcile()} is called by one thread at a time.
+ */
+public final class Reconciler {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final RestoreContext context;
+    private final ShardPlacement placement;
+    private final RestorePlans plans;
+    private final Node node;
+    private final Executor others;
+    private final RestoreWorkers workers;
+    private final MemberRestore memberRestore;
+
+    /** The restores that had a plan at the last call; empty before the first. */
+    private Optional<Set<RestoreId>> lastPlanned = Optional.empty();
+
+    private boolean orphanRemovalPending = true;
+    private boolean failing;
+
+    /**
+     * Creates the reconciler.
+     *
+     * @param staging downloads shards, of one table at a time
+     * @param others does all other work, for several tables at once; both executors may reject work when the node closes
+     */
+    public Reconciler(
+            RestoreContext context,
+            ShardPlacement placement,
+            Node node,
+            Executor staging,
+            Executor others,
+            InstantSource clock) {
+        this.context = context;
+        this.placement = placement;
+        this.node = node;
+        this.others = others;
+        this.plans = new RestorePlans(context.plans());
+        this.workers = new RestoreWorkers(staging, others, clock, node);
+        this.memberRestore = new MemberRestore(
+                context, placement.self(), "member " + placement.self().value() + ": ", plans, node);
+    }
+
+    /**
+     * The services of the node that a reconciler needs. Called by the reconciling thread, except {@link #open}, {@link TaskControl.Listener} and
+     * {@link #endProtection}.
+     */
+    public interface Node extends TaskControl.Listener, BackupRepository.Opener {
+
+        /** Sets which tables are missing on this node until a restore brings them back. */
+        void setMissingTables(Map<RestoreId, Set<TableName>> tables);
+
+        /** Tells whether this node is storing the plan or recording the job of a restore. */
+        boolean isBeingSubmitted(RestoreId restore);
+
+        /** Tells whether this node has a pending or running job of a restore. */
+        boolean hasActiveJob(RestoreId restore);
+
+        /** Tells whether this node's job of a restore was canceled. The plan may not be canceled yet. */
+        boolean isCanceled(RestoreId restore);
+
+        /** Creates the job of a restore that this node coordinates, if it does not exist. */
+        void ensureJob(RestoreId restore);
+
+        /** Tells whether this is a rehearsal that runs on this node now. It has no plan. */
+        boolean isRehearsal(RestoreId restore);
+
+        /** Called when the plan of a restore is removed: its backup can be deleted now. */
+        void endProtection(RestorePlan plan);
+    }
+
+    /** Reads all plans, and starts the work of this member. Throws nothing: the next call retries. */
+    public void reconcile() {
+        try {
+            RestorePlans.Listing found = plans.list();
+            failing = false;
+            removeOrphans(found);
+            for (RestorePlan plan : found.plans()) {
+                if (plan.isDraft()) {
+                    continue;
+                }
+                // Canceled first: a table that is staged must not go live after its job has ended.
+                boolean isCanceled = isOwn(plan) && node.isCanceled(plan.restore());
+                advance(isCanceled ? plans.cancel(plan.restore()).orElse(plan) : plan);
+            }
+            node.setMissingTables(missingTables(found));
+            cleanUp(found);
+        } catch (IOException e) {
+            if (!failing) {
+                LOG.warn("The plans of restores cannot be read or changed; trying again", e);
+            }
+            failing = true;
+        }
+    }
+
+    /** Stops work that can be stopped. The next start continues it. */
+    public void stop() {
+        workers.stop();
+    }
+
+    private void removeOrphans(RestorePlans.Listing found) {
+        Set<RestoreId> planned =
+                found.plans().stream().map(RestorePlan::restore).collect(Collectors.toCollection(HashSet::new));
+        orphanRemovalPending |= lastPlanned.filter(planned::containsAll).isEmpty();
+        lastPlanned = Optional.of(Set.copyOf(planned));
+        workers.stopUnless(key -> isStagedFor(found, key));
+        planned.addAll(found.unreadable());
+        if (orphanRemovalPending && !workers.isBusyExcept(planned)) {
+            workers.forgetExcept(planned);
+            OrphanedStaging.remove(context.target(), restore -> planned.contains(restore) || node.isRehearsal(restore));
+            orphanRemovalPending = false;
+        }
+    }
+
+    private static boolean isStagedFor(RestorePlans.Listing found, Staging key) {
+        return found.plans().stream()
+                .filter(plan -> plan.restore().equals(key.restore()))
+                .flatMap(plan -> plan.table(key.table()).stream())
+                .anyMatch(table -> switch (table.state()) {
+                    case STAGING, STAGED, LIVE -> true;
+                    case FAILED, SKIPPED -> false;
+                });
+    }
+
+    private void advance(RestorePlan plan) throws IOException {
+        for (PlannedTable table : plan.tables()) {
+            Staging key = new Staging(plan.restore(), table.target());
+            switch (table.state()) {
+                case STAGING, STAGED -> stage(plan, table, key);
+                case LIVE -> {
+                    if (table.hasPendingSwap(placement.self())) {
+                        workers.start(key, Kind.SWAP, control -> memberRestore.swap(key, control));
+                    }
+                }
+                case FAILED -> {
+                    if (!workers.hasFinished(key, Kind.ABORT)) {
+                        workers.start(key, Kind.ABORT, control -> memberRestore.abort(key));
+                    }
+                }
+                case SKIPPED -> {}
+            }
+        }
+    }
+
+    private void stage(RestorePlan plan, PlannedTable table, Staging key) throws IOException {
+        Optional<Replicas> replicas = Replicas.of(placement, table);
+        if (replicas.isEmpty()) {
+            return; // The placement is unknown now.
+        }
+        Set<Integer> local = replicas.get().shardsOf(placement.self());
+        // Checks the staged shards once in each process, even if the plan lists them: the host may have lost them
+        // meanwhile.
+        boolean staged = local.isEmpty() || workers.hasFinished(key, Kind.STAGE);
+        if (!staged || !table.progress(placement.self()).staged().containsAll(local)) {
+            workers.start(key, Kind.STAGE, control -> memberRestore.stage(key, local, control));
+        } else if (replicas.get().areStaged(table) || table.state() == TableState.STAGED) {
+            // Any member may move the table to its next state; the first successful compare-and-set wins.
+            plans.update(plan.restore(), now -> now.with(table.target(), replicas.get()::advance));
+        }
+    }
+
+    private Map<RestoreId, Set<TableName>> missingTables(RestorePlans.Listing found) {
+        Map<RestoreId, Set<TableName>> missing = new HashMap<>();
+        for (RestorePlan plan : found.plans()) {
+            missing.put(plan.restore(), plan.isDraft() ? Set.of() : memberRestore.missingTables(plan));
+        }
+        return missing;
+    }
+
+    private void cleanUp(RestorePlans.Listing found) throws IOException {
+        Optional<LiveMembers> liveMembers = LiveMembers.of(placement);
+        if (liveMembers.isEmpty()) {
+            return;
+        }
+        for (RestorePlan plan : found.plans()) {
+            if (plan.isDraft()) {
+                cleanUpDraft(plan, liveMembers.get());
+            } else if (liveMembers.get().isDone(plan)) {
+                cleanUpDone(plan, liveMembers.get());
+            } else if (isOwn(plan) && !node.isCanceled(plan.restore())) {
+                node.ensureJob(plan.restore());
+            }
+        }
+    }
+
+    private boolean isOwn(RestorePlan plan) {
+        return plan.coordinator().equals(placement.self());
+    }
+
+    /** Removes an abandoned draft. Its client never got a response. */
+    private void cleanUpDraft(RestorePlan plan, LiveMembers liveMembers) throws IOException {
+        boolean isAbandoned =
+                isOwn(plan) ? !node.isBeingSubmitted(plan.restore()) : liveMembers.isCoordinatorGone(plan);
+        if (isAbandoned
+                && plans.read(plan.restore()).filter(RestorePlan::isDraft).isPresent()) {
+            remove(plan);
+        }
+    }
+
+    private void cleanUpDone(RestorePlan plan, LiveMembers liveMembers) throws IOException {
+        boolean coordinatedHere = isOwn(plan);
+        if (coordinatedHere && !node.isBeingSubmitted(plan.restore())) {
+            node.ensureJob(plan.restore()); // The process may have ended before it recorded the job.
+        }
+        boolean isRemovable = coordinatedHere
+                ? !node.isBeingSubmitted(plan.restore()) && !node.hasActiveJob(plan.restore())
+                : liveMembers.isCoordinatorGone(plan);
+        if (isRemovable) {
+            remove(plan);
+        }
+    }
+
+    private void remove(RestorePlan plan) throws IOException {
+        plans.remove(plan.restore());
+        try {
+            others.execute(() -> node.endProtection(plan));
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The node closes; a garbage collection ends the protection of backup {}", plan.backup(), e);
+        }
+    }
+}

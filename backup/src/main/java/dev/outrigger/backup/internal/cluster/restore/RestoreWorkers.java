@@ -1,0 +1,193 @@
+package dev.outrigger.backup.internal.cluster.restore;
+
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.RestoreTarget.Staging;
+import dev.outrigger.log.Log;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/**
+ * Runs the restore work of a member, one piece at a time for each table. Failed work can start again after a backoff. Safe for use by many
+ * threads.
+ */
+final class RestoreWorkers {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+
+    private final Executor staging;
+    private final Executor others;
+    private final InstantSource clock;
+    private final TaskControl.Listener listener;
+    private final Map<Staging, Work> busy = new HashMap<>(); // guarded by this
+    private final Map<Staging, Backoff> backoffs = new HashMap<>(); // guarded by this
+    private final Set<Finished> finished = new HashSet<>(); // guarded by this
+
+    /**
+     * Creates the workers. Both executors may reject work when the node closes.
+     *
+     * @param staging downloads shards, of one table at a time
+     * @param others does all other work, for all tables at once, because the host's work for one table may depend on another table
+     * @param listener receives the number of downloaded bytes
+     */
+    RestoreWorkers(Executor staging, Executor others, InstantSource clock, TaskControl.Listener listener) {
+        this.staging = staging;
+        this.others = others;
+        this.clock = clock;
+        this.listener = listener;
+    }
+
+    enum Kind {
+        STAGE,
+        SWAP,
+        ABORT
+    }
+
+    private record Finished(Staging key, Kind kind) {}
+
+    private record Backoff(int failures, Instant retryAt) {}
+
+    /** A piece of work for a table. */
+    @FunctionalInterface
+    interface Step {
+
+        /**
+         * Does the work.
+         *
+         * @throws JobStoppedException if it is stopped
+         * @throws Exception if it has to be tried again later
+         */
+        void run(JobControl control) throws Exception;
+    }
+
+    /** Starts work, unless other work for the table is running or has just failed. */
+    void start(Staging key, Kind kind, Step step) {
+        Work work = new Work(key, kind, step);
+        synchronized (this) {
+            Backoff backoff = backoffs.get(key);
+            if (busy.containsKey(key) || (backoff != null && backoff.retryAt().isAfter(clock.instant()))) {
+                return;
+            }
+            busy.put(key, work);
+        }
+        try {
+            (kind == Kind.STAGE ? staging : others).execute(work);
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            end(work, false); // The node closes, or the process has no thread left.
+        }
+    }
+
+    /** Tells whether work has completed since the process started. */
+    synchronized boolean hasFinished(Staging key, Kind kind) {
+        return finished.contains(new Finished(key, kind));
+    }
+
+    /** Stops staging for tables that are not wanted any more. */
+    synchronized void stopUnless(Predicate<Staging> wanted) {
+        busy.values().stream()
+                .filter(work -> work.kind == Kind.STAGE && !wanted.test(work.key))
+                .forEach(work -> work.stopped = true);
+    }
+
+    /** Stops all work that can be stopped. */
+    synchronized void stop() {
+        busy.values().forEach(work -> work.stopped = true);
+    }
+
+    /** Tells whether work is running for any other restore than these. */
+    synchronized boolean isBusyExcept(Set<RestoreId> restores) {
+        return busy.keySet().stream().anyMatch(key -> !restores.contains(key.restore()));
+    }
+
+    /** Removes the records of all other restores than these. */
+    synchronized void forgetExcept(Set<RestoreId> restores) {
+        finished.removeIf(done -> !restores.contains(done.key().restore()));
+        backoffs.keySet().removeIf(key -> !restores.contains(key.restore()));
+    }
+
+    private synchronized void end(Work work, boolean done) {
+        busy.remove(work.key);
+        if (done) {
+            finished.add(new Finished(work.key, work.kind));
+            backoffs.remove(work.key);
+        }
+    }
+
+    private synchronized void backOff(Staging key) {
+        int times = backoffs.containsKey(key) ? backoffs.get(key).failures() + 1 : 1;
+        Duration wait = Duration.ofSeconds(Math.min(MAX_BACKOFF.toSeconds(), (long) times * times));
+        backoffs.put(key, new Backoff(times, clock.instant().plus(wait)));
+    }
+
+    private final class Work implements Runnable, JobControl {
+
+        private final Staging key;
+        private final Kind kind;
+        private final Step step;
+        private final AtomicLong doneBytes = new AtomicLong();
+        private volatile long downloadBytes;
+        private volatile boolean stopped;
+
+        private Work(Staging key, Kind kind, Step step) {
+            this.key = key;
+            this.kind = kind;
+            this.step = step;
+        }
+
+        @Override
+        public void run() {
+            boolean done = false;
+            try {
+                throwIfStopped();
+                step.run(this);
+                done = true;
+            } catch (JobStoppedException e) {
+                LOG.debug("Restore {}: {} of {} was stopped", key.restore(), kind, key.table());
+            } catch (Exception | OutOfMemoryError e) { // Any error of the host, the store or the plans is retried.
+                Thread.interrupted();
+                backOff(key);
+                LOG.warn("Restore {}: {} of {} failed; trying again", key.restore(), kind, key.table(), e);
+            } finally {
+                end(this, done);
+            }
+        }
+
+        @Override
+        public void remaining(long bytes, int shards) {
+            LOG.debug("Restore {}: table {}, {} shards, {} bytes", key.restore(), key.table(), shards, bytes);
+            downloadBytes = bytes;
+            listener.progress(0, bytes);
+        }
+
+        @Override
+        public void transferred(long bytes) {
+            listener.transferred(bytes);
+            listener.progress(doneBytes.addAndGet(bytes), downloadBytes);
+        }
+
+        @Override
+        public void log(String line) {
+            LOG.info("Restore {}: {}", key.restore(), line);
+        }
+
+        @Override
+        public void throwIfStopped() {
+            if (stopped) {
+                throw new JobStoppedException(Reason.CLOSING);
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.outrigger.backup.store.file;
+
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectExistsException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Writes an object into a directory. */
+final class DirectorySink extends ObjectSink {
+
+    private final ObjectName name;
+    private final Location location;
+    private final Path target;
+    private final TemporaryFile file;
+
+    DirectorySink(ObjectName name, Location location, Path target, TemporaryFile file) {
+        super(name);
+        this.name = name;
+        this.location = location;
+        this.target = target;
+        this.file = file;
+    }
+
+    @Override
+    protected void append(byte[] bytes, int offset, int length) throws IOException {
+        try {
+            file.write(bytes, offset, length);
+        } catch (IOException e) {
+            throw DiskErrors.translate(e, location);
+        }
+    }
+
+    @Override
+    protected StoredObject complete() throws IOException {
+        try {
+            file.force();
+            if (!file.linkTo(target)) {
+                throw new ObjectExistsException(name);
+            }
+            return FileVersion.of(target)
+                    .orElseThrow(() -> new StoreException("object: " + name + " is gone already (expected: to stay)"))
+                    .toStoredObject(name);
+        } catch (IOException e) {
+            throw DiskErrors.translate(e, location);
+        }
+    }
+
+    @Override
+    protected void release(boolean committed) throws IOException {
+        try {
+            file.close();
+        } catch (IOException e) {
+            throw DiskErrors.translate(e, location);
+        }
+    }
+}

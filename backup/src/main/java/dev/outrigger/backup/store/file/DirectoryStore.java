@@ -1,0 +1,318 @@
+package dev.outrigger.backup.store.file;
+
+import dev.outrigger.backup.store.AllowedLocations;
+import dev.outrigger.backup.store.ExactInputStream;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.ListRequest;
+import dev.outrigger.backup.store.NamePrefixes;
+import dev.outrigger.backup.store.ObjectExistsException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.SmallContent;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreProbe;
+import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.file.internal.DurableFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Stores objects as regular files in one directory, which is created by the first write. A file is written under a temporary name, forced
+ * to the disk, and linked to its final name. The link fails if the name is taken. Then the directory is forced to the disk. Links at an
+ * object's name are not followed. Each operation resolves the directory again and checks it against the roots.
+ */
+public final class DirectoryStore implements ObjectStore {
+
+    /** How many names a listing keeps: at most a sixteenth of the heap. The directory is read again for each such part. */
+    private static final int NAMES_IN_MEMORY =
+            (int) Math.max(20_000, Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 16 / 150));
+
+    private final FileLocation location;
+    private final AllowedLocations allowedLocations;
+
+    public DirectoryStore(FileLocation location, AllowedLocations roots) {
+        this.location = location;
+        this.allowedLocations = roots;
+    }
+
+    @Override
+    public ObjectSink create(ObjectName name, long maxBytes) throws IOException {
+        return call(() -> {
+            Path directory = createDirectory();
+            Path target = directory.resolve(name.value());
+            requireAbsent(name, target);
+            return new DirectorySink(name, location, target, TemporaryFile.create(directory, name));
+        });
+    }
+
+    @Override
+    public StoredObject putIfAbsent(ObjectName name, byte[] content) throws IOException {
+        SmallContent.check(name, content);
+        try (ObjectSink sink = create(name, content.length)) {
+            sink.write(content, 0, content.length);
+            return sink.commit();
+        }
+    }
+
+    @Override
+    public StoredObject replace(ObjectName name, byte[] content) throws IOException {
+        SmallContent.check(name, content);
+        return call(() -> {
+            Path directory = createDirectory();
+            Path target = directory.resolve(name.value());
+            try (TemporaryFile file = TemporaryFile.create(directory, name)) {
+                file.write(content, 0, content.length);
+                file.force();
+                file.renameTo(target);
+            }
+            return FileVersion.of(target)
+                    .orElseThrow(() -> new NoSuchFileException(target.toString()))
+                    .toStoredObject(name);
+        });
+    }
+
+    @Override
+    public Optional<StoredObject> stat(ObjectName name) throws IOException {
+        return call(
+                () -> FileVersion.of(directory().resolve(name.value())).map(version -> version.toStoredObject(name)));
+    }
+
+    @Override
+    public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
+        return call(() -> FileVersion.of(directory().resolve(name.value())).map(FileVersion::modified));
+    }
+
+    @Override
+    public Optional<InputStream> read(ObjectName name) throws IOException {
+        return call(() -> open(name, directory().resolve(name.value())));
+    }
+
+    private static Optional<InputStream> open(ObjectName name, Path file) throws IOException {
+        if (FileVersion.of(file).isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            FileChannel channel = FileChannel.open(file, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
+            StoredObject object = new StoredObject(name, channel.size(), "");
+            return Optional.of(new ExactInputStream(Channels.newInputStream(channel), object));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        List<StoredObject> found = new ArrayList<>();
+        ListRequest request = new ListRequest(prefix, after, limit);
+        forEachPage(List.of(request.prefix()), request.after(), request.limit(), page -> {
+            page.stream().limit(limit - found.size()).forEach(found::add);
+            return found.size() < limit;
+        });
+        return found;
+    }
+
+    @Override
+    public void forEach(String prefix, Visitor visitor) throws IOException {
+        forEach(List.of(prefix), visitor);
+    }
+
+    /** Reads the directory for all prefixes together. */
+    @Override
+    public void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
+        forEachPage(prefixes, "", NAMES_IN_MEMORY, page -> {
+            for (StoredObject object : page) {
+                visitor.visit(object);
+            }
+            return true;
+        });
+    }
+
+    @FunctionalInterface
+    private interface PageVisitor {
+
+        /** Returns whether to continue. */
+        boolean visit(List<StoredObject> page) throws IOException;
+    }
+
+    /**
+     * Reads the directory once for each page, because its entries have no order.
+     *
+     * @param after only names greater than this one
+     * @param names the number of names on a page; some of the files may not exist any more, or be no objects
+     */
+    private void forEachPage(Collection<String> prefixes, String after, int names, PageVisitor visitor)
+            throws IOException {
+        NamePrefixes wanted = NamePrefixes.of(prefixes);
+        String last = after;
+        SortedSet<ObjectName> first;
+        do {
+            String previous = last;
+            first = call(() -> firstNames(wanted, previous, names));
+            if (first.isEmpty()) {
+                return;
+            }
+            last = first.last().value();
+        } while (visitor.visit(describe(first)) && first.size() == names);
+    }
+
+    private SortedSet<ObjectName> firstNames(NamePrefixes wanted, String after, int count) throws IOException {
+        TreeSet<ObjectName> first = new TreeSet<>();
+        forEachFile(directory(), "", file -> {
+            String name = file.getFileName().toString();
+            boolean matches = name.compareTo(after) > 0 && wanted.match(name) && ObjectName.isValid(name);
+            if (matches && (first.size() < count || name.compareTo(first.last().value()) < 0)) {
+                first.add(new ObjectName(name));
+            }
+            if (first.size() > count) {
+                first.pollLast();
+            }
+        });
+        return first;
+    }
+
+    private List<StoredObject> describe(Collection<ObjectName> names) throws IOException {
+        return call(() -> {
+            Path directory = directory();
+            List<StoredObject> objects = new ArrayList<>();
+            for (ObjectName name : names) {
+                FileVersion.of(directory.resolve(name.value()))
+                        .ifPresent(version -> objects.add(version.toStoredObject(name)));
+            }
+            return objects;
+        });
+    }
+
+    @Override
+    public void delete(ObjectName name) throws IOException {
+        call(() -> {
+            Path directory = directory();
+            Path file = directory.resolve(name.value());
+            boolean deleted = FileVersion.of(file).isPresent() && Files.deleteIfExists(file);
+            if (deleted) {
+                DurableFile.forceDirectory(directory);
+            }
+            return deleted;
+        });
+    }
+
+    @Override
+    public Set<ObjectName> unfinished() throws IOException {
+        return call(() -> listFiles(directory(), ".").stream()
+                .flatMap(file -> TemporaryFile.objectNameOf(file).stream())
+                .filter(ObjectName::isValid)
+                .map(ObjectName::new)
+                .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public int removeUnfinished(String prefix, boolean dryRun) throws IOException {
+        return call(() -> removeTemporaryFiles(prefix, dryRun));
+    }
+
+    private int removeTemporaryFiles(String prefix, boolean dryRun) throws IOException {
+        Path directory = directory();
+        List<Path> unfinished = listFiles(directory, "." + prefix).stream()
+                .filter(file -> TemporaryFile.objectNameOf(file)
+                        .filter(o -> o.startsWith(prefix))
+                        .isPresent())
+                .toList();
+        if (!dryRun) {
+            for (Path file : unfinished) {
+                Files.deleteIfExists(file);
+            }
+            if (!unfinished.isEmpty()) {
+                DurableFile.forceDirectory(directory);
+            }
+        }
+        return unfinished.size();
+    }
+
+    @Override
+    public StoreCapabilities probe(String owner) throws IOException {
+        StoreProbe probe = new StoreProbe(this, owner);
+        probe.removeLeftovers();
+        removeUnfinished(probe.prefix(), false);
+        ObjectName name = probe.newName();
+        putIfAbsent(name, new byte[0]); // Fails if the file system has no hard links, and says so.
+        delete(name);
+        // A file system gets no checksum, so it cannot verify one.
+        return new StoreCapabilities(probe.supportsConditionalPut(this::putIfAbsent), false);
+    }
+
+    /** Does nothing: each sink and each stream holds its own file. */
+    @Override
+    public void close() {}
+
+    /** Runs one operation. Converts what the file system throws to the exceptions that {@link ObjectStore} specifies. */
+    private <T> T call(Operation<T> operation) throws IOException {
+        try {
+            return operation.run();
+        } catch (IOException e) {
+            throw DiskErrors.translate(e, location);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Operation<T> {
+
+        T run() throws IOException;
+    }
+
+    private Path directory() throws IOException {
+        return allowedLocations.resolve(location);
+    }
+
+    private Path createDirectory() throws IOException {
+        DurableFile.createDirectories(directory(), LinkOption.NOFOLLOW_LINKS);
+        return directory(); // Checks again: a link may have been created in place of a missing directory.
+    }
+
+    private void requireAbsent(ObjectName name, Path target) throws IOException {
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            throw new ObjectExistsException(name);
+        }
+    }
+
+    private static List<Path> listFiles(Path directory, String prefix) throws IOException {
+        List<Path> files = new ArrayList<>();
+        forEachFile(directory, prefix, files::add);
+        return files;
+    }
+
+    private static void forEachFile(Path directory, String prefix, Consumer<Path> visitor) throws IOException {
+        try (DirectoryStream<Path> stream = Files.newDirectoryStream(
+                directory, file -> file.getFileName().toString().startsWith(prefix))) {
+            for (Path file : stream) {
+                visitor.accept(file);
+            }
+        } catch (NoSuchFileException e) {
+            // There are no files yet.
+        } catch (NotDirectoryException e) {
+            throw new StoreException("location: a file (expected: a directory)", e);
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.outrigger.backup.store.file;
+
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The version of a regular file. Other files are not objects.
+ *
+ * @param bytes the length of the file
+ * @param modified with nanoseconds, if the file system has them
+ * @param key unique among the files of a device
+ */
+record FileVersion(long bytes, Instant modified, String key) {
+
+    /** Reads the version of a file without following links. Empty if no regular file exists. */
+    static Optional<FileVersion> of(Path path) throws IOException {
+        try {
+            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return file.isRegularFile() ? Optional.of(of(file)) : Optional.empty();
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static FileVersion of(BasicFileAttributes file) {
+        return new FileVersion(file.size(), file.lastModifiedTime().toInstant(), inode(String.valueOf(file.fileKey())));
+    }
+
+    /** Returns {@code 17} of {@code (dev=fe01,ino=17)}. The device number may change with a restart. */
+    private static String inode(String fileKey) {
+        return fileKey.replaceAll(".*ino=|\\)", "");
+    }
+
+    StoredObject toStoredObject(ObjectName name) {
+        String version =
+                String.format(Locale.ROOT, "%d-%d.%09d-%s", bytes, modified.getEpochSecond(), modified.getNano(), key);
+        return new StoredObject(name, bytes, version);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.outrigger.backup.store.s3;
+
+import dev.outrigger.backup.store.ObjectExistsException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Writes an object into a bucket. An object that fits into one part is one request, sent by {@link #commit}. A larger one is a multipart
+ * upload: the writing thread sends each part as soon as more data follows. Buffers one part.
+ */
+final class S3Sink extends ObjectSink {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final S3Store store;
+    private final S3Bucket bucket;
+    private final ObjectName name;
+    private final String token = S3ConditionalWrites.newToken();
+    private final PartBuffer buffer;
+
+    private Optional<S3Upload> upload = Optional.empty();
+    private long bytes;
+
+    /**
+     * @param buffer closed with this sink
+     */
+    S3Sink(S3Store store, S3Bucket bucket, ObjectName name, PartBuffer buffer) {
+        super(name);
+        this.store = store;
+        this.bucket = bucket;
+        this.name = name;
+        this.buffer = buffer;
+    }
+
+    @Override
+    protected void append(byte[] source, int offset, int length) throws IOException {
+        int appended = buffer.append(source, offset, length);
+        while (appended < length) {
+            sendPart();
+            appended += buffer.append(source, offset + appended, length - appended);
+        }
+        bytes += length;
+    }
+
+    private void sendPart() throws IOException {
+        if (upload.isEmpty()) {
+            upload = Optional.of(S3Upload.begin(bucket, name, token));
+        }
+        upload.get().add(buffer);
+        buffer.clear();
+    }
+
+    @Override
+    protected StoredObject complete() throws IOException {
+        return upload.isPresent() ? complete(upload.get()) : store.putIfAbsent(name, buffer);
+    }
+
+    private StoredObject complete(S3Upload parts) throws IOException {
+        if (buffer.length() > 0) {
+            sendPart();
+        }
+        // Some stores ignore the condition when an upload is completed, and replace an existing object.
+        if (store.stat(name).isPresent()) {
+            throw new ObjectExistsException(name);
+        }
+        StoredObject object = new S3ConditionalWrites(bucket)
+                .commit(new S3ConditionalWrites.Write(name, token, bytes), parts::complete);
+        try {
+            parts.abortDuplicates();
+        } catch (IOException e) { // The object is complete. Garbage collection finds the rest by its name.
+            LOG.warn("An open upload of {} may be left at {}", name, bucket.location(), e);
+        }
+        return object;
+    }
+
+    @Override
+    protected void release(boolean committed) throws IOException {
+        try (buffer) {
+            abortUnless(committed);
+        }
+    }
+
+    /** Aborts an upload that was not committed, even if the thread is interrupted: open uploads cost money. */
+    private void abortUnless(boolean committed) throws IOException {
+        if (!committed && upload.isPresent()) {
+            boolean interrupted = Thread.interrupted();
+            try {
+                upload.get().abort();
+                upload = Optional.empty();
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+    }
+}

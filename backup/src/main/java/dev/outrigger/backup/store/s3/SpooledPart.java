@@ -1,0 +1,107 @@
+package dev.outrigger.backup.store.s3;
+
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.outrigger.backup.store.StoreException;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.UUID;
+
+/** A part in a temporary file. On Unix the file has no name once it is open, so nothing is left if the process dies. */
+final class SpooledPart extends PartBuffer {
+
+    static final String SUFFIX = ".part";
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final Path directory;
+    private final FileChannel file;
+
+    private SpooledPart(long capacity, Path directory, FileChannel file) {
+        super(capacity);
+        this.directory = directory;
+        this.file = file;
+    }
+
+    /**
+     * Creates an empty part.
+     *
+     * @param directory created if it does not exist
+     */
+    static SpooledPart create(long capacity, Path directory) throws IOException {
+        try {
+            Files.createDirectories(directory);
+            FileChannel file = FileChannel.open(
+                    directory.resolve(UUID.randomUUID() + SUFFIX), Set.of(CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE));
+            return new SpooledPart(capacity, directory, file);
+        } catch (IOException e) {
+            throw failure(directory, e);
+        }
+    }
+
+    private static IOException failure(Path directory, IOException e) {
+        IOException failure = StoreException.of(e);
+        return failure instanceof StoreException
+                ? new StoreException(
+                        "parts of uploads: cannot be written to " + directory + " (expected: free space there)",
+                        "this node cannot write parts of uploads (expected: free space in its state directory)",
+                        false,
+                        e)
+                : failure;
+    }
+
+    @Override
+    void store(byte[] source, int offset, int count, long position) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(source, offset, count);
+        long at = position;
+        try {
+            while (bytes.hasRemaining()) {
+                at += file.write(bytes, at);
+            }
+        } catch (IOException e) {
+            throw failure(directory, e);
+        }
+    }
+
+    @Override
+    InputStream open() {
+        return new BufferedInputStream(new Content(), BUFFER_BYTES);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+
+    /** Reads the content from the beginning. Closing it leaves the file open. */
+    private final class Content extends InputStream {
+
+        private long position;
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int count) throws IOException {
+            int most = (int) Math.min(count, length() - position);
+            if (most == 0) {
+                return count == 0 ? 0 : -1;
+            }
+            int read = file.read(ByteBuffer.wrap(target, offset, most), position);
+            position += Math.max(read, 0);
+            return read;
+        }
+    }
+}

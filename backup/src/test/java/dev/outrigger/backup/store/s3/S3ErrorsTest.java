@@ -1,0 +1,45 @@
+package dev.outrigger.backup.store.s3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.S3Location;
+import java.net.UnknownHostException;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.SdkHttpResponse;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** What a job says if no request has reached an object store. */
+class S3ErrorsTest {
+
+    private static String message(SdkException failure) {
+        S3Location location = (S3Location) Location.parse("s3://backups/p");
+        return S3Errors.translate(failure, location).getMessage();
+    }
+
+    @Test
+    void theRegionIsNamedEvenIfOnlyTheTextOfTheErrorHasIt() {
+        AwsErrorDetails details = AwsErrorDetails.builder()
+                .errorCode("AuthorizationHeaderMalformed")
+                .errorMessage("the region 'us-east-1' is wrong; expecting 'eu-west-3'")
+                .sdkHttpResponse(SdkHttpResponse.builder().statusCode(400).build())
+                .build();
+        assertThat(message(S3Exception.builder()
+                        .statusCode(400)
+                        .awsErrorDetails(details)
+                        .build()))
+                .endsWith("(expected: the region of the bucket, eu-west-3)");
+    }
+
+    @Test
+    void anUnknownHostAndMissingCredentialsAreToldApart() {
+        SdkClientException unsent = SdkClientException.create("not sent", new UnknownHostException("store"));
+        assertThat(message(SdkClientException.create("see the cause", unsent)))
+                .startsWith("location: s3://backups/p: UnknownHostException (expected: ");
+        assertThat(message(SdkClientException.create("Unable to load credentials from any of the providers")))
+                .startsWith("location: s3://backups/p: no credentials (expected: ");
+    }
+}
