@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.archive.tar.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.cluster.ClusterMember;
+import dev.outrigger.backup.internal.cluster.Membership;
 import dev.outrigger.backup.internal.cluster.PeerClient;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
@@ -249,12 +250,12 @@ public final class BackupsBuilder {
     /** Returns the cluster of the node, if it has one. */
     Topology.Factory topology() {
         return placement
-                .<Topology.Factory>map(shardPlacement -> new ClusterMember.Membership(
+                .<Topology.Factory>map(shardPlacement -> new ClusterMember.Factory(new Membership(
                         shardPlacement,
                         peers,
                         peerClient.orElseGet(() -> new PeerHttpClient(peers)),
                         pollInterval,
-                        steadyClock()))
+                        steadyClock())))
                 .orElse((services, latest) -> new SingleNode(services));
     }
 

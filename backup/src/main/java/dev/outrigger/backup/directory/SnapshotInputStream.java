@@ -1,5 +1,6 @@
 package dev.outrigger.backup.directory;
 
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;
 
 /** Reads a linked file up to its length at the moment of the snapshot, and fails if the host has changed these bytes. */
-final class SnapshotInputStream extends InputStream {
+final class SnapshotInputStream extends BlockInputStream {
 
     private static final int END_BYTES = 4096;
     private static final int MAX_CHECKS = 100;
@@ -51,12 +52,6 @@ final class SnapshotInputStream extends InputStream {
 
     private static long tailBegin(long bytes) {
         return Math.max(Math.min(END_BYTES, bytes), bytes - END_BYTES);
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

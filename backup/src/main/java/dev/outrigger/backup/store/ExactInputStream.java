@@ -1,11 +1,12 @@
 package dev.outrigger.backup.store;
 
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** Reads an object of known length. Throws an {@link EOFException} if the source ends early, and ignores bytes after the end. */
-public final class ExactInputStream extends InputStream {
+public final class ExactInputStream extends BlockInputStream {
 
     private final InputStream in;
     private final StoredObject object;
@@ -27,12 +28,6 @@ public final class ExactInputStream extends InputStream {
         this.object = object;
         this.abort = abort;
         this.remaining = object.bytes() - position;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -16,14 +16,12 @@ import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.restore.RestorePlanner;
 import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.schedule.LatestBackups;
-import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.http.Route;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.task.TaskOptions;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,33 +35,6 @@ public final class ClusterMember implements Topology {
     private static final int POLLS_PER_SHARING = 10;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
-
-    /**
-     * The cluster that the node belongs to.
-     *
-     * @param peerClient sends requests to the other members
-     * @param pollInterval the time between two requests for the state of another member
-     * @param clock for leases, deadlines and backoffs; nobody can set it
-     */
-    public record Membership(
-            ShardPlacement placement,
-            PeerAccess peers,
-            PeerClient peerClient,
-            Duration pollInterval,
-            InstantSource clock)
-            implements Topology.Factory {
-
-        /** One task at a time writes shards for coordinators, and one rehearses their restore. */
-        @Override
-        public int workers() {
-            return 2 + MAX_FOLLOWED_RESTORES;
-        }
-
-        @Override
-        public Topology create(JobServices services, LatestBackups latest) {
-            return new ClusterMember(this, services, latest);
-        }
-    }
 
     private final JobServices services;
     private final ShardPlacement placement;
@@ -83,19 +54,27 @@ public final class ClusterMember implements Topology {
         this.restores = new ClusterRestores(services, placement, rehearsal::isRunning);
         this.shardHandler = new ShardBackupHandler(
                 services, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
-        this.members = new HttpMemberClient(
-                placement,
-                cluster.peers(),
-                cluster.peerClient(),
-                services.queue(),
-                shardHandler,
-                cluster.clock(),
-                pollInterval);
+        this.members = new HttpMemberClient(cluster, services.queue(), shardHandler);
         this.reconcilerThread = new ReconcilerThread(
                 pollInterval.multipliedBy(2),
                 (staging, others) ->
                         new Reconciler(services.restore(), placement, restores, staging, others, cluster.clock()));
         this.latestSharing = latest.sharing(services.restore().plans(), pollInterval.multipliedBy(POLLS_PER_SHARING));
+    }
+
+    /** Creates the member of a cluster. */
+    public record Factory(Membership cluster) implements Topology.Factory {
+
+        /** One task at a time writes shards for coordinators, and one rehearses their restore. */
+        @Override
+        public int workers() {
+            return 2 + MAX_FOLLOWED_RESTORES;
+        }
+
+        @Override
+        public Topology create(JobServices services, LatestBackups latest) {
+            return new ClusterMember(cluster, services, latest);
+        }
     }
 
     @Override
@@ -111,7 +90,8 @@ public final class ClusterMember implements Topology {
 
     @Override
     public RehearsalTask.Rehearsal rehearsal() {
-        return new ClusterRehearsal(members, services.plans());
+        return (id, source, table, repository, control) ->
+                new ClusterRehearsal(members, services.plans(), id, source, repository.location(), control).run(table);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.cluster;
 
-import dev.outrigger.backup.internal.cluster.ShardAssignments.EndedAssignment;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
@@ -8,86 +7,82 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
-import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.BackupTable;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.store.Location;
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
-/** Has each member of a cluster rehearse the restore of the shards that it leads. Safe for use by many threads. */
-final class ClusterRehearsal implements RehearsalTask.Rehearsal {
+/** Has each member of a cluster rehearse the restore of the shards of a table that it leads. Used by one thread, once. */
+final class ClusterRehearsal implements ShardAssignments.Work {
 
     private final MemberClient members;
     private final RestorePlans restores;
+    private final RestoreId id;
+    private final BackupTable source;
+    private final Location location;
+    private final JobControl control;
+    private final String attempt = UUID.randomUUID().toString();
+
+    /** Whether the hosts of all members can open shards beside the live ones. */
+    private boolean opened = true;
 
     /** @param restores of the cluster, which rehearsals give way to */
-    ClusterRehearsal(MemberClient members, RestorePlans restores) {
+    ClusterRehearsal(
+            MemberClient members,
+            RestorePlans restores,
+            RestoreId id,
+            BackupTable source,
+            Location location,
+            JobControl control) {
         this.members = members;
         this.restores = restores;
+        this.id = id;
+        this.source = source;
+        this.location = location;
+        this.control = control;
     }
 
-    @Override
-    public boolean run(
-            RestoreId id, BackupTable source, ManifestTable table, BackupRepository repository, JobControl control)
-            throws IOException, RejectedRequestException {
-        ShardAssignments assignments = new ShardAssignments(
-                members,
-                table.name(),
-                table.shards().stream().map(ManifestShard::id).collect(Collectors.toSet()));
-        String attempt = UUID.randomUUID().toString();
+    /** Does what {@link RehearsalTask.Rehearsal#run} does. */
+    boolean run(ManifestTable table) throws IOException, RejectedRequestException {
         try {
-            boolean opened = true;
-            while (!assignments.isDone()) {
-                control.throwIfStopped();
-                for (EndedAssignment ended : assignments.poll()) {
-                    opened &= end(ended, assignments, control);
-                }
-                assignments.assign((shards, again) -> new ShardBackupRequest(
-                        UUID.randomUUID().toString(),
-                        source.backup(),
-                        repository.location().toString(),
-                        id.value(),
-                        attempt,
-                        members.now(),
-                        table.name(),
-                        shards,
-                        "",
-                        true));
-                if (!assignments.isDone()) {
-                    members.pause();
-                }
-            }
+            new ShardAssignments(members, table.name(), table.shardIds()).run(this, control);
             return opened;
         } catch (MemberFailedException e) {
             throw new RejectedRequestException(Reason.UNUSABLE, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             throw Interrupts.toIoException(e);
-        } finally {
-            assignments.cancelAll();
         }
     }
 
-    /** Returns false if the host of the member cannot open shards beside the live ones. */
-    private boolean end(EndedAssignment ended, ShardAssignments assignments, JobControl control)
-            throws IOException, MemberFailedException {
-        if (ended.result().isEmpty()) {
-            control.log("shards " + ended.request().shards() + ": " + ended.reason());
-            assignments.fail(ended);
-            return true;
-        }
-        ShardBackupResult result = ended.result().get();
+    @Override
+    public ShardBackupRequest request(List<Integer> shards, boolean again) {
+        return new ShardBackupRequest(
+                UUID.randomUUID().toString(),
+                source.backup(),
+                location.toString(),
+                id.value(),
+                attempt,
+                members.now(),
+                source.name(),
+                shards,
+                "",
+                true);
+    }
+
+    @Override
+    public boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException {
         if (!result.notLed().isEmpty() && !restores.list().plans().isEmpty()) {
             throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
         }
-        assignments.complete(ended, result);
         for (ShardBackupResult.WrittenShard shard : result.shards()) {
             control.transferred(shard.entry().rawBytes());
             control.shardDone();
         }
-        return result.opened();
+        opened &= result.opened();
+        return true;
     }
 }

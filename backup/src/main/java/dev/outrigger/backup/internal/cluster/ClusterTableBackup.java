@@ -3,14 +3,13 @@ package dev.outrigger.backup.internal.cluster;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.create.AttemptContext;
+import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.create.TableBackup;
 import dev.outrigger.backup.internal.create.TableWriter;
-import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
@@ -37,11 +36,21 @@ import java.util.UUID;
  * <p>A member that was declared dead and continues later cannot do harm, because nobody else writes under its names. What it wrote in vain is
  * removed after the commit. Used by one thread, once.
  */
-public final class ClusterTableBackup {
+public final class ClusterTableBackup implements ShardAssignments.Work {
 
     private final MemberClient members;
+    private final TableName table;
+    private final Set<Integer> shards;
     private final AttemptContext attempt;
     private final TableBackup backup;
+
+    /** The shards that members have written so far. */
+    private final Map<Integer, WrittenShard> written = new TreeMap<>();
+
+    private TableDescription description = TableDescription.NONE;
+
+    /** The names for the first request of each shard. */
+    private BackupNames names;
 
     /** What was reported as transferred. */
     private long reportedBytes;
@@ -49,10 +58,13 @@ public final class ClusterTableBackup {
     /** The size of the table, as far as it was announced. */
     private long announcedBytes;
 
-    private ClusterTableBackup(MemberClient members, TableName table, AttemptContext attempt) {
-        this.backup = new TableBackup(table, attempt);
+    private ClusterTableBackup(MemberClient members, TableName table, Set<Integer> shards, AttemptContext attempt) {
         this.members = members;
+        this.table = table;
+        this.shards = shards;
         this.attempt = attempt;
+        this.backup = new TableBackup(table, attempt);
+        this.names = new BackupNames(attempt.request().id());
     }
 
     /**
@@ -75,139 +87,13 @@ public final class ClusterTableBackup {
 
             @Override
             public ManifestTable write(TableName table, AttemptContext attempt) throws Exception {
-                return new ClusterTableBackup(members, table, attempt).write(table);
+                return new ClusterTableBackup(members, table, shards(members, table), attempt).write();
             }
         };
     }
 
-    /**
-     * Writes the table.
-     *
-     * @throws MemberFailedException if a member does not write its shards, or a shard has no leader for too long
-     * @throws dev.outrigger.backup.store.StoreException if the store fails
-     */
-    private ManifestTable write(TableName table) throws Exception {
-        Set<Integer> shards = shards(table);
-        if (shards.isEmpty()) {
-            return ManifestTable.failed(table, "there is no such table");
-        }
-        BackupNames names = backup.lockNames(shards.stream().sorted().toList());
-        attempt.control().phase("table " + table, 0, shards.size());
-        CollectedShards collected = new CollectedShards();
-        ShardAssignments assignments = new ShardAssignments(members, table, shards);
-        try {
-            while (!assignments.isDone()) {
-                attempt.control().throwIfStopped();
-                for (ShardAssignments.EndedAssignment ended : assignments.poll()) {
-                    handleEnded(ended, collected, assignments);
-                }
-                assignments.assign((batch, again) -> request(table, batch, again ? backup.lockNames(batch) : names));
-                report(table, shards.size(), collected.bytes(), assignments.progress());
-                if (!assignments.isDone()) {
-                    members.pause();
-                }
-            }
-        } finally {
-            assignments.cancelAll();
-        }
-        return finish(table, shards, collected);
-    }
-
-    /** Reports the progress of all members as that of this job: the size of the finished shards, and the progress of the others. */
-    private void report(TableName table, int shards, long finishedBytes, MemberClient.Running others) {
-        long done = finishedBytes + others.doneBytes();
-        long size = Math.max(done, finishedBytes + others.totalBytes().orElse(0));
-        if (size > announcedBytes) {
-            attempt.control().extend(size - announcedBytes);
-            announcedBytes = size;
-        }
-        if (others.totalBytes().isPresent()) {
-            attempt.size().add(table, size, shards);
-        }
-        if (done > reportedBytes) {
-            attempt.control().transferred(done - reportedBytes);
-            reportedBytes = done;
-        }
-    }
-
-    /** The shards that members have written so far. */
-    private static final class CollectedShards {
-
-        private final Map<Integer, WrittenShard> shards = new TreeMap<>();
-        private TableDescription description = TableDescription.NONE;
-
-        private void add(ShardBackupResult result) {
-            for (WrittenShard shard : result.shards()) {
-                if (shards.putIfAbsent(shard.entry().id(), shard) != null) {
-                    throw new IllegalStateException(
-                            "shard " + shard.entry().describe() + " was written twice (expected: once)");
-                }
-                description = result.table();
-            }
-        }
-
-        private long bytes() {
-            return shards.values().stream()
-                    .mapToLong(shard -> shard.entry().rawBytes())
-                    .sum();
-        }
-
-        /** Returns when the first snapshot was begun, if all members tell: the backup has everything that was written before. */
-        private Optional<Instant> firstSnapshot() {
-            List<Instant> times = shards.values().stream()
-                    .flatMap(shard -> shard.snapshotAt().stream())
-                    .toList();
-            return times.size() == shards.size() ? times.stream().min(Comparator.naturalOrder()) : Optional.empty();
-        }
-    }
-
-    private void handleEnded(
-            ShardAssignments.EndedAssignment ended, CollectedShards collected, ShardAssignments assignments)
-            throws IOException, MemberFailedException {
-        if (ended.result().isEmpty()) {
-            attempt.control()
-                    .log(ended.request().table() + ", shards " + ended.request().shards() + ": " + ended.reason());
-            assignments.fail(ended);
-            return;
-        }
-        ShardBackupResult result = ended.result().get();
-        List<StoredObject> written =
-                result.shards().stream().map(WrittenShard::stored).toList();
-        List<Optional<StoredObject>> found =
-                backup.find(written.stream().map(StoredObject::name).toList());
-        for (int i = 0; i < written.size(); i++) {
-            if (!found.get(i).equals(Optional.of(written.get(i)))) {
-                attempt.control()
-                        .log(ended.request().table() + ", shard "
-                                + result.shards().get(i).entry().describe() + " is not what was written");
-                assignments.fail(ended);
-                return;
-            }
-        }
-        collected.add(result);
-        for (WrittenShard shard : result.shards()) {
-            attempt.writtenObjects().add(shard.stored());
-            attempt.control().shardDone();
-        }
-        assignments.complete(ended, result);
-    }
-
-    private ShardBackupRequest request(TableName table, List<Integer> shards, BackupNames names) {
-        return new ShardBackupRequest(
-                UUID.randomUUID().toString(),
-                attempt.request().id(),
-                attempt.request().location().toString(),
-                attempt.request().token(),
-                attempt.id(),
-                attempt.request().requestedAt(),
-                table,
-                shards,
-                names.suffix(),
-                false);
-    }
-
-    /** Returns the ids of the table's shards. If they are not known now, the attempt ends as if the store had failed. */
-    private Set<Integer> shards(TableName table) throws IOException {
+    /** Returns the ids of a table's shards. If they are not known now, the attempt ends as if the store had failed. */
+    private static Set<Integer> shards(MemberClient members, TableName table) throws IOException {
         try {
             return members.shards(table);
         } catch (IOException e) {
@@ -215,19 +101,96 @@ public final class ClusterTableBackup {
         }
     }
 
-    private ManifestTable finish(TableName table, Set<Integer> shards, CollectedShards collected) throws Exception {
-        if (!collected.shards.keySet().equals(shards)) {
-            throw new IllegalStateException("shards: " + collected.shards.keySet() + " (expected: " + shards + ")");
+    private ManifestTable write() throws IOException, InterruptedException, MemberFailedException {
+        if (shards.isEmpty()) {
+            return ManifestTable.failed(table, "there is no such table");
         }
-        if (!shards(table).equals(shards)) {
+        names = backup.lockNames(shards.stream().sorted().toList());
+        attempt.control().phase("table " + table, 0, shards.size());
+        new ShardAssignments(members, table, shards).run(this, attempt.control());
+        if (!written.keySet().equals(shards)) {
+            throw new IllegalStateException("shards: " + written.keySet() + " (expected: " + shards + ")");
+        }
+        if (!shards(members, table).equals(shards)) {
             throw new MemberFailedException("the table's shards are others than when the backup began");
         }
-        List<ShardDescription> descriptions = collected.shards.values().stream()
-                .map(WrittenShard::description)
+        TableMetadata metadata = new TableMetadata(
+                table,
+                description,
+                written.values().stream().map(WrittenShard::description).toList());
+        return backup.finish(
+                metadata.encode(),
+                written.values().stream().map(WrittenShard::entry).toList(),
+                firstSnapshot());
+    }
+
+    /** Returns when the first snapshot was begun, if all members tell: the backup has everything that was written before. */
+    private Optional<Instant> firstSnapshot() {
+        List<Instant> times = written.values().stream()
+                .flatMap(shard -> shard.snapshotAt().stream())
                 .toList();
-        List<ManifestShard> entries =
-                collected.shards.values().stream().map(WrittenShard::entry).toList();
-        byte[] metadata = new TableMetadata(table, collected.description, descriptions).encode();
-        return backup.finish(metadata, entries, collected.firstSnapshot());
+        return times.size() == written.size() ? times.stream().min(Comparator.naturalOrder()) : Optional.empty();
+    }
+
+    @Override
+    public ShardBackupRequest request(List<Integer> batch, boolean again) throws IOException {
+        BackupRequest request = attempt.request();
+        String suffix = (again ? backup.lockNames(batch) : names).suffix();
+        return new ShardBackupRequest(
+                UUID.randomUUID().toString(),
+                request.id(),
+                request.location().toString(),
+                request.token(),
+                attempt.id(),
+                request.requestedAt(),
+                table,
+                batch,
+                suffix,
+                false);
+    }
+
+    /** Accepts shards only if the location has what the member has written. */
+    @Override
+    public boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException {
+        List<Optional<StoredObject>> found = backup.find(
+                result.shards().stream().map(shard -> shard.stored().name()).toList());
+        for (int i = 0; i < found.size(); i++) {
+            WrittenShard shard = result.shards().get(i);
+            if (!found.get(i).equals(Optional.of(shard.stored()))) {
+                attempt.control().log(table + ", shard " + shard.entry().describe() + " is not what was written");
+                return false;
+            }
+        }
+        for (WrittenShard shard : result.shards()) {
+            if (written.putIfAbsent(shard.entry().id(), shard) != null) {
+                throw new IllegalStateException(
+                        "shard " + shard.entry().describe() + " was written twice (expected: once)");
+            }
+            description = result.table();
+            attempt.writtenObjects().add(shard.stored());
+            attempt.control().shardDone();
+        }
+        return true;
+    }
+
+    /** Reports the progress of all members as that of this job: the size of the finished shards, and the progress of the others. */
+    @Override
+    public void progress(MemberClient.Running others) {
+        long finishedBytes = written.values().stream()
+                .mapToLong(shard -> shard.entry().rawBytes())
+                .sum();
+        long done = finishedBytes + others.doneBytes();
+        long size = Math.max(done, finishedBytes + others.totalBytes().orElse(0));
+        if (size > announcedBytes) {
+            attempt.control().extend(size - announcedBytes);
+            announcedBytes = size;
+        }
+        if (others.totalBytes().isPresent()) {
+            attempt.size().add(table, size, shards.size());
+        }
+        if (done > reportedBytes) {
+            attempt.control().transferred(done - reportedBytes);
+            reportedBytes = done;
+        }
     }
 }

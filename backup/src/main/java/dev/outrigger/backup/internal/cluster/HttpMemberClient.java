@@ -11,7 +11,6 @@ import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.internal.task.UnknownTaskException;
-import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
@@ -25,7 +24,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,31 +40,18 @@ public final class HttpMemberClient implements MemberClient {
     private static final Progress UNKNOWN = new Failed("does not know of it any more");
 
     private final ShardPlacement placement;
-    private final PeerAccess access;
-    private final PeerClient peerClient;
+    private final Membership cluster;
     private final TaskQueue queue;
     private final ShardBackupHandler shardHandler;
-    private final InstantSource clock;
-    private final Duration pollInterval;
 
     /** The prefix of this node's admin API. All members have the same prefix. */
     private volatile String adminPrefix = "/api/v1";
 
-    HttpMemberClient(
-            ShardPlacement placement,
-            PeerAccess access,
-            PeerClient peerClient,
-            TaskQueue queue,
-            ShardBackupHandler shardHandler,
-            InstantSource clock,
-            Duration pollInterval) {
-        this.placement = placement;
-        this.access = access;
-        this.peerClient = peerClient;
+    HttpMemberClient(Membership cluster, TaskQueue queue, ShardBackupHandler shardHandler) {
+        this.cluster = cluster;
+        this.placement = cluster.placement();
         this.queue = queue;
         this.shardHandler = shardHandler;
-        this.clock = clock;
-        this.pollInterval = pollInterval;
     }
 
     void adminPrefix(String prefix) {
@@ -98,7 +83,7 @@ public final class HttpMemberClient implements MemberClient {
         if (member.equals(placement.self())) {
             return submitLocally(member, request);
         }
-        PeerClient.Response response = peerClient.send(urlOf(member), adminPrefix + "/backup/shards", request.encode());
+        PeerClient.Response response = send(member, "/backup/shards", request.encode());
         if (response.status() == ACCEPTED) {
             return field(response.json(), "job_id");
         }
@@ -136,7 +121,7 @@ public final class HttpMemberClient implements MemberClient {
                     ? progress(JsonReader.object(JobJson.of(task.get()), PeerClient.MAX_RESPONSE_BYTES), request)
                     : UNKNOWN;
         }
-        PeerClient.Response response = peerClient.send(urlOf(member), adminPrefix + "/jobs/" + job, new byte[0]);
+        PeerClient.Response response = send(member, "/jobs/" + job, new byte[0]);
         if (response.status() == NOT_FOUND) {
             return UNKNOWN;
         }
@@ -174,7 +159,7 @@ public final class HttpMemberClient implements MemberClient {
             if (member.equals(placement.self())) {
                 queue.cancel(new TaskId(job));
             } else {
-                peerClient.send(urlOf(member), adminPrefix + "/jobs/" + job + "/cancel", "{}".getBytes(UTF_8));
+                send(member, "/jobs/" + job + "/cancel", "{}".getBytes(UTF_8));
             }
         } catch (TaskConflictException | UnknownTaskException e) {
             LOG.debug("Job {} has already ended", job, e);
@@ -187,33 +172,34 @@ public final class HttpMemberClient implements MemberClient {
         }
     }
 
-    private URI urlOf(NodeAddress member) throws IOException {
+    /** Sends a request to a path below the prefix of the admin API. */
+    private PeerClient.Response send(NodeAddress member, String path, byte[] body) throws IOException {
         Map<NodeAddress, URI> members = callHost(placement::members);
         URI url = members.get(member);
         if (url == null) {
             throw new IOException("member " + member.value() + ": the URL of its sidecar is unknown");
         }
-        return url;
+        return cluster.peerClient().send(url, adminPrefix + path, body);
     }
 
     @Override
     public Duration memberTimeout() {
-        return access.memberTimeout();
+        return cluster.peers().memberTimeout();
     }
 
     @Override
     public Duration leaderDeadline() {
-        return access.leaderDeadline();
+        return cluster.peers().leaderDeadline();
     }
 
     @Override
     public Instant now() {
-        return clock.instant();
+        return cluster.clock().instant();
     }
 
     @Override
     public void pause() throws InterruptedException {
-        Thread.sleep(pollInterval.toMillis());
+        Thread.sleep(cluster.pollInterval().toMillis());
     }
 
     private static String field(JsonObject json, String name) throws IOException {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
@@ -82,16 +83,15 @@ final class ShardAssignments {
      * @param reason of the failure, for people
      * @param unassignedSince since when these shards had no leader
      */
-    record EndedAssignment(
+    private record EndedAssignment(
             ShardBackupRequest request, Optional<ShardBackupResult> result, String reason, Instant unassignedSince) {}
 
-    /** Tells whether all shards are written. */
-    boolean isDone() {
+    private boolean isDone() {
         return unassigned.isEmpty() && assignments.isEmpty();
     }
 
     /** Returns the progress of all running assignments together. The total is unknown until each shard is assigned and listed. */
-    MemberClient.Running progress() {
+    private MemberClient.Running progress() {
         long done = 0;
         long total = 0;
         boolean isKnown = unassigned.isEmpty();
@@ -114,24 +114,56 @@ final class ShardAssignments {
         }
     }
 
-    /** Creates requests for shards. */
-    @FunctionalInterface
-    interface Requests<E extends Exception> {
+    /** What the shards are assigned for. */
+    interface Work {
 
         /**
          * Creates one request.
          *
          * @param again whether a member may have written one of the shards before
          */
-        ShardBackupRequest create(List<Integer> shards, boolean again) throws E;
+        ShardBackupRequest request(List<Integer> shards, boolean again) throws IOException;
+
+        /** Receives the result of a request. Returns false if it cannot be used, so that the shards are assigned again. */
+        boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException;
+
+        /** Receives the progress of the requests that run. */
+        default void progress(MemberClient.Running running) {}
     }
 
     /**
-     * Assigns all shards that can be assigned now to their leaders.
+     * Assigns the shards to their leaders until all are done. Leaves no request running.
      *
-     * @throws MemberFailedException if a member rejects them, or a shard had no leader for too long
+     * @throws MemberFailedException if a member rejects shards or fails too often, or a shard had no leader for too long
      */
-    <E extends Exception> void assign(Requests<E> requests) throws E, MemberFailedException {
+    void run(Work work, JobControl control) throws IOException, InterruptedException, MemberFailedException {
+        try {
+            while (!isDone()) {
+                control.throwIfStopped();
+                for (EndedAssignment ended : poll()) {
+                    if (ended.result().isEmpty()) {
+                        control.log(table + ", shards " + ended.request().shards() + ": " + ended.reason());
+                        fail(ended);
+                    } else if (work.accept(ended.request(), ended.result().get())) {
+                        complete(ended, ended.result().get());
+                    } else {
+                        fail(ended);
+                    }
+                }
+                assign(work);
+                work.progress(progress());
+                if (!isDone()) {
+                    members.pause();
+                }
+            }
+        } finally {
+            assignments.forEach(
+                    assignment -> assignment.jobId.ifPresent(job -> members.cancel(assignment.member, job)));
+        }
+    }
+
+    /** Assigns all shards that can be assigned now to their leaders. */
+    private void assign(Work work) throws IOException, MemberFailedException {
         Map<NodeAddress, List<Integer>> assignable = new LinkedHashMap<>();
         Instant now = members.now();
         for (int shard : unassigned.keySet()) {
@@ -148,7 +180,7 @@ final class ShardAssignments {
             for (int from = 0; from < shards.size(); from += ShardBackupRequest.MAX_SHARDS) {
                 List<Integer> batch =
                         shards.subList(from, Math.min(shards.size(), from + ShardBackupRequest.MAX_SHARDS));
-                assign(entry.getKey(), requests.create(batch, batch.stream().anyMatch(everAssigned::contains)));
+                assign(entry.getKey(), work.request(batch, batch.stream().anyMatch(everAssigned::contains)));
             }
         }
     }
@@ -180,13 +212,8 @@ final class ShardAssignments {
         }
     }
 
-    /**
-     * Polls all assignments.
-     *
-     * @return the ended ones; the caller completes or fails them
-     * @throws MemberFailedException if a member rejects a renewal
-     */
-    List<EndedAssignment> poll() throws MemberFailedException {
+    /** Polls all assignments, and returns the ended ones. */
+    private List<EndedAssignment> poll() throws MemberFailedException {
         List<EndedAssignment> ended = new ArrayList<>();
         for (Assignment assignment : List.copyOf(assignments)) {
             Optional<EndedAssignment> end = poll(assignment);
@@ -258,7 +285,7 @@ final class ShardAssignments {
     }
 
     /** Marks the written shards as done. The shards that the member does not lead become unassigned. */
-    void complete(EndedAssignment ended, ShardBackupResult result) {
+    private void complete(EndedAssignment ended, ShardBackupResult result) {
         Instant later = members.now().plus(NOT_LED_RETRY_DELAY);
         for (int shard : result.notLed()) {
             unassigned.put(shard, ended.unassignedSince());
@@ -266,25 +293,13 @@ final class ShardAssignments {
         }
     }
 
-    /**
-     * Makes the shards of a failed assignment unassigned.
-     *
-     * @throws MemberFailedException if a shard has failed too often
-     */
-    void fail(EndedAssignment ended) throws MemberFailedException {
+    /** Makes the shards of a failed assignment unassigned, unless one has failed too often. */
+    private void fail(EndedAssignment ended) throws MemberFailedException {
         for (int shard : ended.request().shards()) {
             if (failures.merge(shard, 1, Integer::sum) >= MAX_FAILURES) {
                 throw new MemberFailedException(ended.reason());
             }
             unassigned.put(shard, members.now());
         }
-    }
-
-    /** Cancels all running jobs whose members can be reached. */
-    void cancelAll() {
-        for (Assignment assignment : assignments) {
-            assignment.jobId.ifPresent(job -> members.cancel(assignment.member, job));
-        }
-        assignments.clear();
     }
 }

@@ -72,7 +72,11 @@ public final class MarkerCleanup {
     /** Removes the markers of ended restores of one backup. */
     public void removeEnded(BackupId id) throws IOException {
         for (BackupMarker restore : markers.restores(id)) {
-            collectRestore(restore);
+            if (hasEnded.test(restore)) {
+                markers.remove(restore.name());
+            } else {
+                restores.add(restore);
+            }
         }
     }
 
@@ -102,14 +106,6 @@ public final class MarkerCleanup {
                     }
                 }
             }
-        }
-    }
-
-    private void collectRestore(BackupMarker restore) throws IOException {
-        if (hasEnded.test(restore)) {
-            markers.remove(restore.name());
-        } else {
-            restores.add(restore);
         }
     }
 

@@ -1,4 +1,4 @@
-/** Forces files to the disk in the background. */
+/** Forces files to the disk in the background; the base class of streams. */
 @NullMarked
 package dev.outrigger.backup.internal.disk;
 

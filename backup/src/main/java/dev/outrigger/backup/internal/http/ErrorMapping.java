@@ -23,7 +23,8 @@ public final class ErrorMapping {
 
     static final int RETRY_SECONDS = 5;
     private static final Problem FULL = Problem.busy("Too many jobs wait", RETRY_SECONDS);
-    private static final Problem CLOSED = Problem.busy("The node is shutting down", RETRY_SECONDS);
+    static final Problem DRAINING = Problem.busy("The node is draining", RETRY_SECONDS);
+    static final Problem CLOSED = Problem.busy("The node is shutting down", RETRY_SECONDS);
     private static final Problem STORE_FULL =
             Problem.of(507, "There is no space left at the location. Free space there, or delete old backups");
 
@@ -66,10 +67,7 @@ public final class ErrorMapping {
                 throw Problem.of(status(e.reason()), String.valueOf(e.getMessage()))
                         .asException();
             } catch (TaskRefusedException e) {
-                throw switch (e.reason()) {
-                    case FULL -> FULL.asException();
-                    case CLOSED -> CLOSED.asException();
-                };
+                throw answer(e);
             } catch (TaskStoreException e) {
                 throw answer(e, request);
             } catch (StoreFullException e) {
@@ -83,6 +81,13 @@ public final class ErrorMapping {
                 LOG.warn("Request {}: the store of backups failed", request.requestId(), e);
                 throw answer(e).asException();
             }
+        };
+    }
+
+    static ProblemException answer(TaskRefusedException e) {
+        return switch (e.reason()) {
+            case FULL -> FULL.asException();
+            case CLOSED -> CLOSED.asException();
         };
     }
 

@@ -43,13 +43,9 @@ public final class JobRoutes {
 
     private static final int DEFAULT_LIMIT = 100;
     static final int MAX_LIMIT = 1_000;
-    private static final int RETRY_SECONDS = 5;
     private static final Pattern EVENT_ID = Pattern.compile("[0-9]{1,18}");
 
     private static final Problem UNKNOWN = Problem.notFound("No such job");
-    private static final Problem DRAINING = Problem.busy("The node is draining", RETRY_SECONDS);
-    private static final Problem FULL = Problem.busy("Too many jobs wait", RETRY_SECONDS);
-    private static final Problem CLOSED = Problem.busy("The node is shutting down", RETRY_SECONDS);
     private static final Problem BAD_CURSOR =
             Problem.badRequest("Query parameter cursor: expected what an answer gave as next");
     private static final Problem BAD_STATE =
@@ -142,7 +138,7 @@ public final class JobRoutes {
     private Handler unlessDraining(Handler handler) {
         return request -> {
             if (draining.getAsBoolean()) {
-                throw DRAINING.asException();
+                throw ErrorMapping.DRAINING.asException();
             }
             return handler.handle(request);
         };
@@ -158,13 +154,10 @@ public final class JobRoutes {
             } catch (TaskConflictException e) {
                 throw Problem.of(409, String.valueOf(e.getMessage())).asException();
             } catch (TaskRefusedException e) {
-                throw switch (e.reason()) {
-                    case FULL -> FULL.asException();
-                    case CLOSED -> CLOSED.asException();
-                };
+                throw ErrorMapping.answer(e);
             } catch (TaskStoreException e) {
                 throw switch (e.reason()) {
-                    case CLOSED -> CLOSED.asException();
+                    case CLOSED -> ErrorMapping.CLOSED.asException();
                     case LOCKED, UNREADABLE, NOT_WRITTEN ->
                         e; // 500: the log has the details, and a retry may not help.
                 };

@@ -193,9 +193,7 @@ public final class RehearsalTask extends MaintenanceTask {
     private long fingerprints(ManifestTable table, BackupRepository repository)
             throws IOException, RejectedRequestException {
         try {
-            return repository.manifests().metadata(table).shards().stream()
-                    .filter(shard -> shard.fingerprint().isPresent())
-                    .count();
+            return repository.manifests().metadata(table).fingerprints();
         } catch (BadManifestException e) {
             throw RejectedRequestException.unusable(e);
         }

@@ -4,6 +4,8 @@ import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,6 +55,10 @@ public record ManifestTable(
     /** Returns all files of the table. */
     public Stream<BackupFile> files() {
         return Stream.concat(metadata.stream(), shards.stream().map(ManifestShard::file));
+    }
+
+    public Set<Integer> shardIds() {
+        return shards.stream().map(ManifestShard::id).collect(Collectors.toSet());
     }
 
     /**

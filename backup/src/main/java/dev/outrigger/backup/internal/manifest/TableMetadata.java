@@ -35,6 +35,11 @@ public record TableMetadata(TableName name, TableDescription description, List<S
                 .toList();
     }
 
+    /** Returns how many shards had a fingerprint at the snapshot. */
+    public long fingerprints() {
+        return shards.stream().filter(shard -> shard.fingerprint().isPresent()).count();
+    }
+
     /**
      * Encodes the document.
      *

@@ -95,7 +95,12 @@ public final class BackupMarkers {
         if (decision.isRestore()) {
             remove(deletion.name());
             remove(deletion.name().decision());
-            throw inUse(id, decision);
+            throw conflict(
+                    id,
+                    "is being restored",
+                    decision,
+                    "that no restore uses; wait, or if that node is gone, send DELETE /backups/" + id.clientId()
+                            + "/restores/{restore_id}");
         }
     }
 
@@ -108,27 +113,6 @@ public final class BackupMarkers {
 
         /** Throws if the backup must stay. */
         void run() throws IOException, RejectedRequestException;
-    }
-
-    /**
-     * Checks that no restore uses a backup now.
-     *
-     * @throws RejectedRequestException with {@code CONFLICT} if one does
-     */
-    public void requireUnused(BackupId id) throws IOException, RejectedRequestException {
-        List<BackupMarker> restores = restores(id);
-        if (!restores.isEmpty()) {
-            throw inUse(id, restores.get(0));
-        }
-    }
-
-    private static RejectedRequestException inUse(BackupId id, BackupMarker restore) {
-        return conflict(
-                id,
-                "is being restored",
-                restore,
-                "that no restore uses; wait, or if that node is gone, send DELETE /backups/" + id.clientId()
-                        + "/restores/{restore_id}");
     }
 
     /** Decides about a deletion, unless that has happened. Returns who has decided. */

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.restore;
 
-import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
@@ -11,7 +10,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * One table of a restore.
@@ -49,8 +47,8 @@ public record PlannedTable(
 
     /** Returns a copy with the shards and the size that the backup has. */
     PlannedTable withShardsOf(ManifestTable backup) {
-        Set<Integer> ids = backup.shards().stream().map(ManifestShard::id).collect(Collectors.toSet());
-        return new PlannedTable(source, target, state, error, ids, backup.rawBytes(), members);
+
+        return new PlannedTable(source, target, state, error, backup.shardIds(), backup.rawBytes(), members);
     }
 
     PlannedTable skipped(String reason) {

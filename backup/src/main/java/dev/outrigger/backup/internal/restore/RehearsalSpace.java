@@ -65,8 +65,7 @@ public final class RehearsalSpace {
     /** Tells whether the host certainly opens the table. Otherwise it may have the backup read, which needs no space. */
     private boolean hasFingerprints(ManifestTable table, BackupRepository repository) throws IOException {
         try {
-            return repository.manifests().metadata(table).shards().stream()
-                    .anyMatch(shard -> shard.fingerprint().isPresent());
+            return repository.manifests().metadata(table).fingerprints() > 0;
         } catch (BadManifestException e) {
             return false; // The rehearsal finds and records the damage.
         }

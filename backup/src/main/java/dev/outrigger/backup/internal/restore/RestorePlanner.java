@@ -172,8 +172,7 @@ public final class RestorePlanner {
                         "table: '" + target + "' (expected: one that is not being restored)."
                                 + " Wait for that restore, or cancel its job");
             }
-            Set<Integer> shards =
-                    source.shards().stream().map(ManifestShard::id).collect(Collectors.toSet());
+
             Optional<String> noTable = withBackup.filter(target::equals).map(table -> "it holds this backup");
             if (noTable.isEmpty() && target.equals(source.name())) {
                 noTable = layout.whyNoTable(target);
@@ -182,7 +181,7 @@ public final class RestorePlanner {
             if (state == TableState.STAGING) {
                 requireRestorable(target);
             }
-            PlannedTable planned = PlannedTable.of(source.name(), target, state, shards, source.rawBytes());
+            PlannedTable planned = PlannedTable.of(source.name(), target, state, source.shardIds(), source.rawBytes());
             tables.add(noTable.map(why -> planned.skipped("it is no table here: " + why))
                     .orElse(planned));
         }

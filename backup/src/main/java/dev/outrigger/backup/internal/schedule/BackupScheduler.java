@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * Starts scheduled backups, scrubs and rehearsals. The next run is a task with a due time. So it survives a restart, and no thread waits for it. Safe
- * for use by many threads.
+ * for use by many threads. The members of a cluster share one schedule, by {@link #mayRun}.
  *
  * <p>The id of a scheduled backup is its time and four random bytes. So ids differ between nodes that share a location, and within one
  * second.
@@ -208,7 +208,7 @@ public class BackupScheduler implements TaskHandler {
         return queue.tasks(type).anyMatch(task -> !task.state().isFinal() && which.test(task));
     }
 
-    /** @param last the time of the last run */
+    /** Schedules the next run of a job one interval after the last one, unless it is scheduled. */
     protected final void ensureNextScheduled(ScheduledJob job, Instant last) {
         Optional<Duration> interval = job.interval(policies);
         if (interval.isPresent() && !isPending(job, task -> !isDue(task))) {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -10,7 +11,7 @@ import java.io.InterruptedIOException;
  * Reads an object of known length. If its source fails, it continues with another one at the same position. Gives up after several failures
  * in a row without a new byte between them.
  */
-final class ResumingInputStream extends InputStream {
+final class ResumingInputStream extends BlockInputStream {
 
     private final StoredObject object;
     private final Source source;
@@ -42,12 +43,6 @@ final class ResumingInputStream extends InputStream {
         this.in = first;
         this.source = source;
         this.maxFailures = maxFailures;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.store.StoreException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -83,15 +84,9 @@ final class SpooledPart extends PartBuffer {
     }
 
     /** Reads the content from the beginning. Closing it leaves the file open. */
-    private final class Content extends InputStream {
+    private final class Content extends BlockInputStream {
 
         private long position;
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
 
         @Override
         public int read(byte[] target, int offset, int count) throws IOException {

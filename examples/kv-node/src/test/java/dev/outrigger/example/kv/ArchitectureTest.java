@@ -60,7 +60,8 @@ class ArchitectureTest {
             backup.internal.create: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node \
                 backup.internal.schedule
             backup.internal.deletion: backup.internal.http backup.internal.jobs
-            backup.internal.disk: backup.internal.archive backup.store.file
+            backup.internal.disk: backup.directory backup.internal.archive backup.internal.archive.tar backup.store backup.store.file \
+                backup.store.s3
             backup.internal.host: backup backup.directory backup.internal.archive backup.internal.archive.tar backup.internal.cluster \
                 backup.internal.create backup.internal.jobs backup.internal.restore
             backup.internal.http: backup backup.internal.cluster backup.internal.node

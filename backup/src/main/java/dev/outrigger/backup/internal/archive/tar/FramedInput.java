@@ -1,10 +1,11 @@
 package dev.outrigger.backup.internal.archive.tar;
 
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** Checks the {@linkplain ZstdFrames frames} of compressed data before the decompressor gets it. Not thread-safe. */
-final class FramedInput extends InputStream {
+final class FramedInput extends BlockInputStream {
 
     private final InputStream in;
     private final ZstdFrames frames = new ZstdFrames();
@@ -22,11 +23,5 @@ final class FramedInput extends InputStream {
             frames.end();
         }
         return got;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.archive.tar;
 
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Counts and hashes the stored bytes of an archive while they are read. Records a failure of the source, so that a network error is not
  * reported as a corrupt archive. Not thread-safe.
  */
-final class HashedInput extends InputStream {
+final class HashedInput extends BlockInputStream {
 
     private final InputStream in;
     private final long maxBytes;
@@ -34,12 +35,6 @@ final class HashedInput extends InputStream {
             sha256.update(buffer, offset, got);
         }
         return got;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     private int readSource(byte[] buffer, int offset, int length) throws IOException {

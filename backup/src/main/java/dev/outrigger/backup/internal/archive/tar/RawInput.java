@@ -1,11 +1,12 @@
 package dev.outrigger.backup.internal.archive.tar;
 
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** Reads the tar from the decompressor, and counts it. Returns no more bytes than expected. Not thread-safe. */
-final class RawInput extends InputStream {
+final class RawInput extends BlockInputStream {
 
     private final InputStream in;
     private final long maxBytes;
@@ -24,12 +25,6 @@ final class RawInput extends InputStream {
             throw new CorruptArchiveException("archive: more raw bytes (expected: " + maxBytes + ")");
         }
         return got;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     /** Returns how many bytes were read. */
