@@ -222,7 +222,11 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "dev.outrigger.backup.internal.create..",
                         "dev.outrigger.backup.internal.restore..",
-                        "dev.outrigger.backup.internal.maintenance..",
+                        "dev.outrigger.backup.internal.verify..",
+                        "dev.outrigger.backup.internal.catalog..",
+                        "dev.outrigger.backup.internal.retention..",
+                        "dev.outrigger.backup.internal.deletion..",
+                        "dev.outrigger.backup.internal.repository..",
                         "dev.outrigger.backup.spi..")
                 .should()
                 .dependOnClassesThat()
@@ -242,7 +246,7 @@ class ArchitectureTest {
     @Test
     void packagesFormNoCycle() {
         holds(slices().matching("dev.outrigger.(*)..").should().beFreeOfCycles());
-        holds(slices().matching("dev.outrigger.backup.internal.(*)..").should().beFreeOfCycles());
+        holds(slices().matching("dev.outrigger.backup.internal.(**)").should().beFreeOfCycles());
     }
 
     @Test
@@ -251,9 +255,9 @@ class ArchitectureTest {
         onlyIn("dev.outrigger.metrics..", "io.prometheus..");
         onlyIn(NETTY, "io.netty..");
         onlyIn("dev.outrigger.log..", "org.slf4j");
-        onlyIn("dev.outrigger.backup.internal.archive..", "com.github.luben..");
-        onlyIn("dev.outrigger.backup.internal.archive..", "org.apache.commons..");
-        onlyIn("dev.outrigger.backup.store..", "software.amazon..");
+        onlyIn("dev.outrigger.backup.internal.archive.tar", "com.github.luben..");
+        onlyIn("dev.outrigger.backup.internal.archive.tar", "org.apache.commons..");
+        onlyIn("dev.outrigger.backup.store.s3", "software.amazon..");
     }
 
     /** Any call of a logger can block. The methods of LogThread are called with the current thread as their object. */

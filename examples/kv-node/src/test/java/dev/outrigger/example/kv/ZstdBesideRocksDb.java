@@ -1,9 +1,9 @@
 package dev.outrigger.example.kv;
 
 import dev.outrigger.backup.internal.archive.ArchiveHeader;
-import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
