@@ -79,7 +79,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 return members.tables();
             }
 
-            /** Members write under the same lock, and refuse the requests of earlier attempts. */
+            // Members write under the same lock, and refuse the requests of earlier attempts.
             @Override
             public String newAttemptId(BackupContext context) {
                 return context.newToken();
