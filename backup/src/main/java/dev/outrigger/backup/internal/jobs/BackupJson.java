@@ -95,7 +95,7 @@ public final class BackupJson {
         return job(id, job, status, json -> {});
     }
 
-    /** @param more writes further fields */
+    /** Returns the same with further fields. */
     public static byte[] job(BackupId id, TaskId job, String status, JsonWriter.Part more) {
         return JsonWriter.object(json -> more.writeTo(json.field("backup_id", id.clientId())
                 .field("job_id", job.value())
@@ -107,7 +107,7 @@ public final class BackupJson {
         return restore(job, tables, status, json -> {});
     }
 
-    /** @param more writes further fields */
+    /** Returns the same with further fields. */
     public static byte[] restore(
             Optional<TaskId> job, List<RestoredTable> tables, String status, JsonWriter.Part more) {
         return truncateTables(

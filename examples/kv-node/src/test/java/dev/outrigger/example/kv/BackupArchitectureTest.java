@@ -47,13 +47,13 @@ class BackupArchitectureTest {
                 .containsOnly(ROOT + "internal.repository");
     }
 
-    /** The builder and its contexts only pass the key on. The list of backups shows a manifest without its signature. */
+    /** The builder only passes the key on. The list of backups shows a manifest without its signature. */
     @Test
     void onlyTheRepositoryHasTheSigningKey() {
         assertThat(users(type("internal.manifest.ManifestSigner"))
                         .filter(outside("internal.repository", "internal.manifest"))
                         .map(BackupArchitectureTest::file))
-                .containsOnly("BackupsBuilder", "JobContexts", "CatalogJson");
+                .containsOnly("BackupsBuilder", "CatalogJson");
     }
 
     @Test
