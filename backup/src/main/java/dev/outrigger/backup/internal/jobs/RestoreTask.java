@@ -33,6 +33,11 @@ public abstract class RestoreTask extends JobAttempt {
     protected final RestoreId restore;
     protected final RestorePlans plans;
 
+    /** What this attempt has recorded. The task that it began with does not show it. */
+    private Optional<Ending> recorded = Optional.empty();
+
+    private record Ending(JobOutcome outcome, String document) {}
+
     protected RestoreTask(JobServices services, TaskControl control) {
         super(services, control);
         this.restore = new RestoreId(control.task().payload());
@@ -70,9 +75,15 @@ public abstract class RestoreTask extends JobAttempt {
         String document =
                 new String(BackupJson.restore(Optional.of(control.task().id()), tables, outcome.label()), UTF_8);
         control.save(SavedOutcome.ended(document));
+        Ending ending = new Ending(outcome, document);
+        recorded = Optional.of(ending);
         release(plan, tables);
-        services.metrics().restore().recordEnd(outcome, control.task().createdAt());
-        return result(document);
+        return finish(ending);
+    }
+
+    private TaskResult finish(Ending ending) throws TaskFailure {
+        services.metrics().restore().recordEnd(ending.outcome(), control.task().createdAt());
+        return result(ending.document());
     }
 
     protected static JobOutcome outcome(List<RestoredTable> tables) {
@@ -126,10 +137,13 @@ public abstract class RestoreTask extends JobAttempt {
     }
 
     /**
-     * Returns the recorded outcome. Used if the process ended after the restore but before its task, or if a task of an ended restore runs
-     * again.
+     * Returns the recorded outcome. Used if the process ended after the restore but before its task, if a task of an ended restore runs
+     * again, or if the plan store has removed the plan and reported a failure.
      */
     protected final TaskResult savedResult() throws TaskFailure {
+        if (recorded.isPresent()) {
+            return finish(recorded.get());
+        }
         return result(SavedOutcome.of(control.task())
                 .document()
                 .orElseThrow(() -> TaskFailure.terminal(
