@@ -97,7 +97,7 @@ public final class BackupTask extends JobAttempt {
     @Override
     protected Optional<TaskResult> cleanUp(Throwable failure) {
         waiting.resume(control.task().id()).close();
-        if (!control.isCanceled()) {
+        if (failure instanceof RejectedRequestException || !control.isCanceled()) {
             services.metrics().backup().recordEnd(JobOutcome.FAILED, request.requestedAt());
         }
         // A rejected attempt cannot use its location, and a stopped one has removed its files itself.
