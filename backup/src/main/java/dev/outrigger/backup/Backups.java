@@ -229,7 +229,6 @@ public final class Backups implements Extension, AutoCloseable {
             topology.start();
             schedule();
             queue.start();
-
             started = true;
         }
     }

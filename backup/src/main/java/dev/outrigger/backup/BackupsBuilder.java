@@ -247,7 +247,7 @@ public final class BackupsBuilder {
         return this;
     }
 
-    /** Returns the cluster of the node, if it has one. */
+    /** Chooses between a node on its own and a member of a cluster. */
     Topology.Factory topology() {
         return placement
                 .<Topology.Factory>map(shardPlacement -> new ClusterMember.Factory(new Membership(

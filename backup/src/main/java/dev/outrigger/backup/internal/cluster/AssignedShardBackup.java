@@ -42,9 +42,7 @@ public final class AssignedShardBackup {
     /** What is at the location, by the ids of the shards. Several threads add to it. */
     private final Map<Integer, WrittenShard> written = new ConcurrentHashMap<>();
 
-    /**
-     * @param earlier shards that need not be written
-     */
+    /** @param earlier shards that need not be written */
     public AssignedShardBackup(
             BackupContext context,
             ShardBackupRequest request,

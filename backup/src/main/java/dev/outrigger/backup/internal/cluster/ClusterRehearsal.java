@@ -46,7 +46,7 @@ final class ClusterRehearsal implements ShardAssignments.Work {
         this.control = control;
     }
 
-    /** Does what {@link RehearsalTask.Rehearsal#run} does. */
+    /** Runs the rehearsal, with the result and the exceptions of {@link RehearsalTask.Rehearsal#run}. */
     boolean run(ManifestTable table) throws IOException, RejectedRequestException {
         try {
             new ShardAssignments(members, table.name(), table.shardIds()).run(this, control);

@@ -70,7 +70,6 @@ final class LockFence {
             Optional<Manifest> decided = repository.manifests().read(request.backup());
             if (decided.isPresent() && repository.removal(JobControl.NONE).removeIfUnused(written, decided.get())) {
                 LOG.info("Backup {} does not need {} any more, so it is removed", request.backup(), written);
-
                 throw new BackupConflictException(
                         "backup_id: '" + request.backup().clientId() + "' (expected: one that is being written)");
             }

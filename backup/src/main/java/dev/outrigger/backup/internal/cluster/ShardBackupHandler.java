@@ -41,7 +41,6 @@ final class ShardBackupHandler {
 
     /** @param leaseDuration how long a request stays valid without a renewal */
     ShardBackupHandler(JobServices services, InstantSource clock, Duration leaseDuration) {
-
         this.repositories = services.repositories();
         this.queue = services.queue();
         this.clock = clock;
@@ -83,7 +82,6 @@ final class ShardBackupHandler {
     }
 
     private void requireLocked(ShardBackupRequest request) throws IOException, RejectedRequestException {
-
         try (BackupRepository repository = repositories.open(request.location())) {
             if (request.rehearsal()) {
                 return;

@@ -45,15 +45,12 @@ public final class BackupAttempt {
     private final StoreCapabilities capabilities;
     private final String jobId;
     private final JobControl control;
-
     private final BackupCommit backupCommit;
-
     private final TableWriter writer;
+    private final String attemptId;
 
     /** Set when the attempt begins. */
     private BackupSnapshots snapshots = new BackupSnapshots();
-
-    private final String attemptId;
 
     public BackupAttempt(
             BackupContext context,
@@ -71,7 +68,6 @@ public final class BackupAttempt {
         this.capabilities = capabilities;
         this.jobId = jobId;
         this.control = control;
-
         this.backupCommit = repository.commitOf(request.id(), context);
     }
 

@@ -24,7 +24,6 @@ final class BackupLock {
 
     private final BackupRepository repository;
     private final BackupNames names;
-    private final FileRemoval removal;
     private final boolean isNew;
 
     /** The files that this attempt writes. No other attempt uses their names. */
@@ -35,7 +34,6 @@ final class BackupLock {
     private BackupLock(BackupRepository repository, BackupId id, LockRecord lockRecord, boolean isNew) {
         this.repository = repository;
         this.names = new BackupNames(id);
-        this.removal = repository.removal(JobControl.NONE);
         this.lockRecord = lockRecord;
         this.isNew = isNew;
     }
@@ -56,9 +54,10 @@ final class BackupLock {
                         .orElseThrow(() -> new BackupConflictException(
                                 "backup_id: '" + id.clientId() + "' (expected: one that is not being written)"));
         // An earlier attempt may have died while it wrote the lock, or the manifest.
-        lock.removal.removeUnfinished(lock.names.lock());
+        FileRemoval removal = repository.removal(JobControl.NONE);
+        removal.removeUnfinished(lock.names.lock());
         if (!lock.isNew) {
-            lock.removal.removeUnfinished(lock.names.manifest());
+            removal.removeUnfinished(lock.names.manifest());
             lock.replace(lock.lockRecord.withBootId(fresh.bootId()));
         }
         return lock;

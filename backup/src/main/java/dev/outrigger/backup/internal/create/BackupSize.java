@@ -15,7 +15,6 @@ public final class BackupSize {
     private int shards;
 
     BackupSize(JobControl control) {
-
         this.control = control;
     }
 

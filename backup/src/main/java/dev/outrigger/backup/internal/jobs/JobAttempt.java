@@ -98,7 +98,7 @@ public abstract class JobAttempt {
         }
     }
 
-    /** Tells whether the queue ends the job after a failure, unless it is canceled anyway. */
+    /** Tells whether a failure leaves the job no further attempt. Does not ask the queue whether the job is canceled. */
     protected final boolean isFinal(Throwable failure) {
         if (failure instanceof JobStoppedException stop) {
             return stop.reason() == JobStoppedException.Reason.CANCELED;

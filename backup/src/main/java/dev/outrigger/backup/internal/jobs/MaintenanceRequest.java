@@ -23,7 +23,7 @@ public sealed interface MaintenanceRequest {
     /** Everything at a location. */
     record All(Location location, boolean dryRun) implements MaintenanceRequest {}
 
-    /** A backup of this node has just ended. Its own backups are enough, if all were looked at lately. */
+    /** A backup of this node has just ended. The backups of its writer are enough, if all were looked at lately. */
     record AfterBackup(Location location) implements MaintenanceRequest {}
 
     /** One backup. */

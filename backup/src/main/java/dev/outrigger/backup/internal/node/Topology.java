@@ -55,7 +55,7 @@ public interface Topology {
         return List.of();
     }
 
-    /** Continues the restores of the last process. Called before the queue starts. */
+    /** Continues the restores of the last process, and starts the threads of the topology. Called before the queue starts. */
     void start();
 
     /** Stops all threads. */

@@ -149,7 +149,7 @@ public final class RestoreJob {
         return abortPlan(reason).outcome();
     }
 
-    /** Does the same, and returns the plan. */
+    /** Settles the tables as {@link #abort} does, and returns the plan. */
     public RestorePlan abortPlan(String reason) throws IOException {
         RestorePlan plan = plan();
         for (PlannedTable table : plan.tables()) {

@@ -56,7 +56,6 @@ public class BackupScheduler implements TaskHandler {
 
     private final BackupPolicies policies;
     private final InstantSource clock;
-
     private final TaskQueue queue;
     private final BackupService backups;
     private final RandomGenerator random = new SecureRandom();
