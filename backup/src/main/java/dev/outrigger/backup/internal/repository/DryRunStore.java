@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
@@ -15,8 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A store that reads another one, and passes no write and no deletion on. The latest deleted objects look deleted, so that no file of a backup
- * is counted twice. It remembers no more, since memory must not grow with the number of files. Safe for use by many threads.
+ * A store that reads another one, and passes no write and no deletion on. The latest deleted objects look deleted, except in listings, so that a
+ * file that both a manifest and a lock name is counted once. It remembers no more, since memory must not grow with the number of files. Safe
+ * for use by many threads.
  */
 final class DryRunStore implements ObjectStore {
 
@@ -44,8 +46,12 @@ final class DryRunStore implements ObjectStore {
         return new StoredObject(name, content.length, "");
     }
 
+    /** The result of a verification stays readable: the metric of damaged backups is set from it, also after a dry run. */
     @Override
     public synchronized void delete(ObjectName name) {
+        if (VerificationName.of(name).isPresent()) {
+            return;
+        }
         deleted.add(name);
         if (deleted.size() > MAX_REMEMBERED) {
             deleted.remove(deleted.iterator().next());
