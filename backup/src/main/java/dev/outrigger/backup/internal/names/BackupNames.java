@@ -22,7 +22,7 @@ public record BackupNames(BackupId id, String suffix) {
     private static final String LOCK_SUFFIX = "-cluster-inprogress.json";
 
     /** Begins with a letter, so that it differs from the end of an id that is used again. */
-    static final String SUFFIX = "(~[a-z][0-9a-z]{5})?";
+    private static final String SUFFIX = "(~[a-z][0-9a-z]{5})?";
 
     private static final Pattern SUFFIX_PATTERN = Pattern.compile(SUFFIX);
 
@@ -47,6 +47,12 @@ public record BackupNames(BackupId id, String suffix) {
         }
         Matcher matcher = DATA_FILE.matcher(file);
         return new BackupNames(id, matcher.matches() && matcher.group(1) != null ? matcher.group(1) : "");
+    }
+
+    /** Removes the suffix from the end of a text, if it has one. */
+    static String withoutSuffix(String text) {
+        int begin = text.lastIndexOf('~');
+        return begin > 0 && SUFFIX_PATTERN.matcher(text.substring(begin)).matches() ? text.substring(0, begin) : text;
     }
 
     /** Returns names of data files that nobody has used, with a random suffix. */

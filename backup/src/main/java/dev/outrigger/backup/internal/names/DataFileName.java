@@ -16,23 +16,28 @@ import java.util.regex.Pattern;
  */
 public record DataFileName(ObjectName file, String stem) implements RepositoryFile {
 
-    private static final Pattern ARCHIVE = Pattern.compile("shard-[0-9]+-(.+?)" + BackupNames.SUFFIX + "\\.tar\\.zst");
-    private static final Pattern METADATA = Pattern.compile("(.+?)" + BackupNames.SUFFIX + "-metadata\\.json");
+    private static final Pattern ARCHIVE = Pattern.compile("shard-[0-9]+-(.+)\\.tar\\.zst");
+    private static final Pattern METADATA = Pattern.compile("(.+)-metadata\\.json");
 
     /** Parses the name of an archive or of a table's metadata; empty for other files. */
     public static Optional<DataFileName> of(ObjectName name) {
         String text = name.value();
         if (text.endsWith(".tar.zst")) {
             Matcher archive = ARCHIVE.matcher(text);
-            return archive.matches() ? Optional.of(new DataFileName(name, archive.group(1))) : Optional.empty();
+            return archive.matches() ? Optional.of(of(name, archive)) : Optional.empty();
         }
         if (!text.endsWith("-metadata.json")) {
             return Optional.empty();
         }
         Matcher metadata = METADATA.matcher(text);
         return metadata.matches() && BackupNames.idOfManifest(name).isEmpty()
-                ? Optional.of(new DataFileName(name, metadata.group(1)))
+                ? Optional.of(of(name, metadata))
                 : Optional.empty();
+    }
+
+    /** The suffix is not in the patterns: they would try it at each character, and a location can have a million files. */
+    private static DataFileName of(ObjectName name, Matcher matched) {
+        return new DataFileName(name, BackupNames.withoutSuffix(matched.group(1)));
     }
 
     /** Returns every id that the backup of this file can have. */
