@@ -38,7 +38,7 @@ import java.util.function.Function;
  *
  * <p>A backup that is being restored is not deleted: see {@link BackupMarkers}.
  *
- * <p>Both methods can be repeated after a crash. Two nodes may delete the same backup at the same time, and one of them may be paused for any
+ * <p>Both steps can be repeated after a crash. Two nodes may delete the same backup at the same time, and one of them may be paused for any
  * time: no name of the backup is ever used again. Used by one thread at a time.
  */
 public final class BackupDeletion {

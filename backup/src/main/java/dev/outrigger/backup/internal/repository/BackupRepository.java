@@ -123,7 +123,7 @@ public final class BackupRepository implements AutoCloseable {
     }
 
     /**
-     * Does the same for many files, in the order of their names.
+     * Does the same for many files. The results have the order of the list.
      *
      * @param parallelShards how many shards the node processes at once; up to 1, the calling thread sends one request after the other
      */

@@ -12,8 +12,8 @@ import java.util.List;
  * The backups of each writer at a location, in the order in which they were begun. So a writer finds its own backups without reading those
  * of others.
  *
- * <p>Each backup has one {@link IndexEntry}, which is written before the first file of
- * the backup. Only backups with an entry are ever deleted by a rule. Safe for use by many threads.
+ * <p>Each backup has one {@link IndexEntry}, which is written before the first file of the backup. Only backups with an entry are ever
+ * deleted by a rule. Safe for use by many threads.
  */
 public final class WriterIndex {
 
