@@ -37,7 +37,8 @@ public final class GcTask extends MaintenanceTask {
     }
 
     @Override
-    TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException {
+    TaskResult attempt(BackupRepository stored) throws IOException, RejectedRequestException {
+        BackupRepository repository = request.dryRun() ? stored.dryRun() : stored;
         if (request instanceof MaintenanceRequest.One one) {
             return removeFiles(one.id(), repository);
         }
@@ -64,8 +65,8 @@ public final class GcTask extends MaintenanceTask {
         } else {
             collected = collect(expired, repository);
         }
-        summary.recordAllVerified(repository.verifications().damaged());
-        CompletedRehearsal.read(repository, context.writer()).ifPresent(summary::recordRehearsal);
+        summary.recordAllVerified(stored.verifications().damaged());
+        CompletedRehearsal.read(stored, context.writer()).ifPresent(summary::recordRehearsal);
         return TaskResult.of(json -> {
             write(json, collected);
             writeExpired(json, expired, rule);

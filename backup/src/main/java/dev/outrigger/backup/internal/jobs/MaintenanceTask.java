@@ -22,13 +22,12 @@ abstract class MaintenanceTask extends JobAttempt {
         this.summary = services.metrics().at(request.location());
     }
 
-    /** @param repository changes nothing in a dry run */
     abstract TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException;
 
     @Override
     protected final TaskResult attempt() throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(request.location())) {
-            return attempt(request.dryRun() ? repository.dryRun() : repository);
+            return attempt(repository);
         }
     }
 }

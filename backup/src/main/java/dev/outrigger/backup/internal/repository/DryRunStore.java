@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
@@ -46,12 +45,9 @@ final class DryRunStore implements ObjectStore {
         return new StoredObject(name, content.length, "");
     }
 
-    /** The result of a verification stays readable: the metric of damaged backups is set from it, also after a dry run. */
     @Override
     public synchronized void delete(ObjectName name) {
-        if (VerificationName.of(name).isPresent()) {
-            return;
-        }
+
         deleted.add(name);
         if (deleted.size() > MAX_REMEMBERED) {
             deleted.remove(deleted.iterator().next());
