@@ -111,7 +111,7 @@ public abstract class JobAttempt {
         }
         return failure instanceof RejectedRequestException
                 || (failure instanceof Error && !(failure instanceof OutOfMemoryError))
-                || control.task().attempts() >= control.task().maxAttempts();
+                || control.isLastAttempt();
     }
 
     /**

@@ -70,6 +70,11 @@ public final class TaskControl implements JobControl {
         return context.mayWait();
     }
 
+    /** Tells whether the job has used up its attempts. One that the queue stops does not count. */
+    boolean isLastAttempt() {
+        return task().attempts() >= task().maxAttempts() && !context.isStopping();
+    }
+
     /** Stores a text for later attempts and waiting requests. */
     public void save(String text) {
         write(() -> context.save(text));
