@@ -77,6 +77,23 @@ class SharedDamageTest {
     }
 
     @Test
+    void aDamagedBackupThatADryRunWouldDeleteIsStillCounted() throws Exception {
+        TestCluster.Node n1 = cluster.node("n1");
+        backUp(n1, "damaged");
+        backUp(n1, "good");
+        cluster.sharedStore.delete(new ObjectName("shard-0-lower-damaged.tar.zst"));
+        n1.await(jobIdOf(n1.post("/backups/damaged/verify", LOCATION)), "completed");
+
+        String query = "/backups?location=" + TestCluster.TEST_LOCATION;
+        String writer = TestNode.json(n1.get(query)).objects("backups").get(0).string("writer");
+        String accepted =
+                TestNode.awaitResponse(n1.send(Method.DELETE, query + "&own=true&dry_run=true&writer=" + writer, ""));
+        assertThat(n1.await(jobIdOf(accepted), "completed").object("result").optionalStrings("deleted"))
+                .hasValue(List.of("damaged"));
+        assertThat(missing(n1)).isEqualTo(1);
+    }
+
+    @Test
     void damageIsNoLongerCountedWhenABackupIsDeletedWhoseIdWasUsedBefore() throws Exception {
         TestCluster.Node n1 = cluster.node("n1");
         TestCluster.Node n2 = cluster.node("n2");

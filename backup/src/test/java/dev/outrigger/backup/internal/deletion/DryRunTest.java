@@ -2,15 +2,12 @@ package dev.outrigger.backup.internal.deletion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.retention.RetentionRule;
-import dev.outrigger.backup.internal.verify.BackupVerifier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,19 +58,6 @@ class DryRunTest {
         assertThat(counted).isEqualTo(collect(repository));
         assertThat(counted.deleted()).containsExactly(B1, new BackupId("b2"));
         assertThat(counted.givenUp()).containsExactly(new BackupId("dead"));
-    }
-
-    /** The job sets the metric of damaged backups from what it reads after the collection. */
-    @Test
-    void aDamagedBackupThatADryRunWouldDeleteIsStillDamaged() throws Exception {
-        location.write("shard-0-users-b2.tar.zst", new byte[1]);
-        new BackupVerifier(location.context(), repository, new RecordingControl()).verify(new BackupId("b2"));
-
-        BackupRepository dry = repository.dryRun();
-        assertThat(collect(dry).deleted()).contains(new BackupId("b2"));
-        assertThat(dry.verifications().damaged())
-                .extracting(VerificationResult::id)
-                .containsExactly(new BackupId("b2"));
     }
 
     private GcResult collect(BackupRepository at) throws IOException {
