@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.names;
 
-import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.names.RepositoryFile.BackupRecordName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.Optional;
@@ -10,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The name of a {@linkplain BackupMarker marker}, such as {@code b1-cluster-restore-0123456789abcdef0123456789abcdef.json}. Each restore and
+ * The name of a marker of a restore or a deletion, such as {@code b1-cluster-restore-0123456789abcdef0123456789abcdef.json}. Each restore and
  * each deletion has its own, so no process can remove the marker of another by mistake.
  *
  * @param id of the backup

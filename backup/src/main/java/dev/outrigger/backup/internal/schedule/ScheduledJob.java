@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  */
 public record ScheduledJob(Kind kind, Location location) {
 
+    /** What is done. */
     public enum Kind {
         /** Makes a backup of all tables. */
         BACKUP,
