@@ -111,7 +111,7 @@ public final class AssignedShardBackup {
         control.total(all, led.size());
         control.phase("table " + request.table(), all, led.size());
         new ShardBackup(context, repository, new WrittenObjects(), control, request.createdAt())
-                .write(request.table(), missing, request.names(), new ShardBackup.Listener() {
+                .writeAll(request.table(), missing, request.names(), new ShardBackup.Listener() {
                     @Override
                     public void beforeCommit(ObjectName name) throws Exception {
                         fence.requireLocked(name);

@@ -68,7 +68,7 @@ public final class LocalTableWriter implements TableWriter {
                         attempt.writtenObjects(),
                         attempt.control(),
                         attempt.request().requestedAt())
-                .write(table, missing, names, (shard, entry, stored) -> written.put(shard.id(), entry));
+                .writeAll(table, missing, names, (shard, entry, stored) -> written.put(shard.id(), entry));
         return backup.finish(
                 metadata,
                 List.copyOf(new TreeMap<>(written).values()),

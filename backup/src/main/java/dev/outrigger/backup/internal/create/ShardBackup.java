@@ -66,7 +66,7 @@ public final class ShardBackup {
      * @throws StoreException if the store failed
      * @throws Exception if the host failed
      */
-    public void write(TableName table, List<ListedShard> shards, BackupNames names, Listener listener)
+    public void writeAll(TableName table, List<ListedShard> shards, BackupNames names, Listener listener)
             throws Exception {
         control.remaining(shards.stream().mapToLong(ListedShard::bytes).sum(), shards.size());
         ShardArchiveWriter writer = new ShardArchiveWriter(
