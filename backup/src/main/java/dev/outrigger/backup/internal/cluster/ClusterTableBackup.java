@@ -73,7 +73,6 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
      */
     public static TableWriter writer(MemberClient members) {
         return new TableWriter() {
-
             @Override
             public List<TableName> tables(BackupContext context) throws IOException {
                 return members.tables();

@@ -48,7 +48,6 @@ public record ShardBackupResult(
     }
 
     private static void write(JsonWriter json, WrittenShard shard) {
-
         Optional<ShardDescription.Range> range = shard.description().range();
         shard.entry().write(json);
         // Not as in an archive: members of earlier releases need a number also if it is unknown.

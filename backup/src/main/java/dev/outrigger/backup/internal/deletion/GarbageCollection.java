@@ -192,7 +192,6 @@ public final class GarbageCollection {
         /** Returns the manifest or tombstone of a backup, which is aborted first if its writer is certainly dead. */
         private Optional<Manifest> decide(BackupId id, Optional<StoredLock> lock)
                 throws IOException, BadManifestException {
-
             Optional<Manifest> decided = repository.manifests().readOrMalformed(id);
             if (decided.isPresent() || lock.isEmpty() || !isStale(lock.get())) {
                 return decided;

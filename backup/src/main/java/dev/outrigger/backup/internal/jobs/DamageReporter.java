@@ -31,7 +31,6 @@ public final class DamageReporter implements DamageListener {
 
     @Override
     public void damaged(Location location, BackupId backup, BackupFile file, String reason) {
-
         try (BackupRepository repository = repositories.open(location)) {
             new BackupVerifier(context, repository, JobControl.NONE)
                     .recordDamage(backup, file.name(), reason)

@@ -47,7 +47,6 @@ final class DryRunStore implements ObjectStore {
 
     @Override
     public synchronized void delete(ObjectName name) {
-
         deleted.add(name);
         if (deleted.size() > MAX_REMEMBERED) {
             deleted.remove(deleted.iterator().next());

@@ -43,7 +43,6 @@ public final class ShardDownload {
      */
     public void fetch(TableName table, ManifestShard shard, ArchiveDestination destination)
             throws IOException, InterruptedException, BadManifestException {
-
         ObjectName name = shard.file().name();
         try (InputStream in =
                 repository.read(shard.file()).orElseThrow(() -> new BadManifestException(BackupFile.missing(name)))) {

@@ -47,7 +47,6 @@ public record PlannedTable(
 
     /** Returns a copy with the shards and the size that the backup has. */
     PlannedTable withShardsOf(ManifestTable backup) {
-
         return new PlannedTable(source, target, state, error, backup.shardIds(), backup.rawBytes(), members);
     }
 
