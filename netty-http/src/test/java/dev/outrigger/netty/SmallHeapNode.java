@@ -83,6 +83,18 @@ final class SmallHeapNode {
         }
     }
 
+    /** An allocation can still fail just after the heap is released, since other threads have run into the collector's overhead limit. */
+    private static void reportFreeHeap(Path events) throws IOException {
+        while (true) {
+            try {
+                report(events, "free again");
+                return;
+            } catch (OutOfMemoryError e) {
+                // The next collection finds the free heap.
+            }
+        }
+    }
+
     /** Also reports what the access log says. */
     private static void reportRequests(Path events) {
         AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
@@ -136,7 +148,7 @@ final class SmallHeapNode {
                     report(events, "used up");
                 } else if (command == 'h') {
                     useUpHeap();
-                    report(events, "free again");
+                    reportFreeHeap(events);
                 } else if (command == 'u') {
                     engine.set(HealthResult.unhealthy("broken"));
                 } else if (command == 'c') {

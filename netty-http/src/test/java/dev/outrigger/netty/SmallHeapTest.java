@@ -126,7 +126,7 @@ final class SmallHeapTest {
         AtomicBoolean ended = new AtomicBoolean();
         Set<RawClient> waiting = ConcurrentHashMap.newKeySet();
         List<CompletableFuture<Void>> readers = Stream.generate(
-                        () -> CompletableFuture.runAsync(() -> askForReadiness(ended, waiting)))
+                        () -> onOwnThread(() -> askForReadiness(ended, waiting)))
                 .limit(4)
                 .toList();
         command('h');
@@ -154,6 +154,15 @@ final class SmallHeapTest {
                 // There may be no memory for an answer, or for the connection.
             }
         }
+    }
+
+    /** On two cores, newer JDKs have one thread for all tasks without an executor. */
+    private static CompletableFuture<Void> onOwnThread(Runnable client) {
+        return CompletableFuture.runAsync(client, task -> {
+            Thread thread = new Thread(task, "client");
+            thread.setDaemon(true);
+            thread.start();
+        });
     }
 
     /** Waits for a periodic task of the event loop. */
@@ -196,8 +205,7 @@ final class SmallHeapTest {
         start();
         CountDownLatch requests = new CountDownLatch(300);
         AtomicBoolean ended = new AtomicBoolean();
-        List<CompletableFuture<Void>> scrapers = Stream.generate(
-                        () -> CompletableFuture.runAsync(() -> scrape(150, requests, ended)))
+        List<CompletableFuture<Void>> scrapers = Stream.generate(() -> onOwnThread(() -> scrape(150, requests, ended)))
                 .limit(2)
                 .toList();
         requests.await();
