@@ -66,12 +66,18 @@ start_node() {
     java "${jvm[@]}" -cp "$class_path" "$package.BackupNode" "$port" "$1" "$work" "$files" "$file_bytes" "$shard_count" >"$work/node.log" 2>&1 &
     node=$!
     local end=$((SECONDS + 60))
-    until [[ $(curl --silent --output /dev/null --write-out '%{http_code}' "$base/ready") == 200 ]]; do
+    until [[ $(curl --silent --output /dev/null --write-out '%{http_code}' "$base/ready") == 200 ]] && accepts_jobs; do
         if ! kill -0 "$node" 2>/dev/null; then cat "$work/node.log" >&2 && fail "the node ended before it was ready"; fi
         if [[ $SECONDS -ge $end ]]; then cat "$work/node.log" >&2 && fail "$base: not ready within 60 s"; fi
         sleep 0.2
     done
     idle_kib=$(memory_kib VmRSS)
+}
+
+# The node is ready a moment before it accepts jobs. From then on it refuses this location, and starts no job.
+accepts_jobs() {
+    [[ $(curl --silent --output /dev/null --write-out '%{http_code}' --header 'Content-Type: application/json' \
+        --data '{"location":"s3://not-a-root"}' "$base/api/v1/gc") == 403 ]]
 }
 
 # Stops the node and prints "heap growth peak" in MiB.
