@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.example.kv.store.StoreException;
 import dev.outrigger.example.kv.store.StoreException.Reason;
+import dev.outrigger.example.raft.store.LogPosition;
 import dev.outrigger.example.raft.store.RegisterState;
 import dev.outrigger.example.raft.store.ReplicaDirectory;
 import dev.outrigger.example.raft.store.ReplicaStore;
@@ -40,6 +41,12 @@ public final class RaftEngine implements AutoCloseable {
 
     /** The timeout of one attempt to repair a replica. Afterwards the replica first tries to apply the entry again. */
     private static final Duration REPAIR_TIMEOUT = Duration.ofSeconds(2);
+
+    /**
+     * The position of the empty snapshot with which all founders begin, so that no leader writes an entry 0. Ratis 3.3.0 commits that entry
+     * on a heartbeat without comparing its term, and a follower that has one of a former leader never catches up.
+     */
+    private static final LogPosition FOUNDED = new LogPosition(1, 0);
 
     private final RaftEngineSettings settings;
     private final RaftProperties properties;
@@ -280,8 +287,14 @@ public final class RaftEngine implements AutoCloseable {
         GroupName group = divisions
                 .groupName(id)
                 .orElseThrow(() -> new IllegalStateException("group: " + id + " (expected: one of this cluster)"));
+        LogPosition start = admission.orElseThrow().identity().isFounding() ? FOUNDED : LogPosition.NONE;
         ReplicaStateMachine machine = new ReplicaStateMachine(
-                group, replicaDirectory(group), resources.orElseThrow(), replicaRepair, changeNotifier::checkSoon);
+                group,
+                replicaDirectory(group),
+                start,
+                resources.orElseThrow(),
+                replicaRepair,
+                changeNotifier::checkSoon);
         divisions.add(machine);
         return machine;
     }

@@ -68,6 +68,9 @@ final class RaftTuning {
         // Entries and commits are sent to followers in batches, since separate messages would cost more than the
         // entries.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, APPEND_BATCH_DELAY);
+        // With this, Ratis 3.3.0 acknowledges an append without writing it if one with the same first index is pending,
+        // whatever its term and length. The leader counts entries that the follower lacks, and never sends them again.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         // An offline member must not keep the others from deleting old log entries. It gets a snapshot when it is back.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);

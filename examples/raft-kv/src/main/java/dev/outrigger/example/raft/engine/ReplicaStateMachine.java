@@ -48,6 +48,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
 
     private final GroupName group;
     private final ReplicaDirectory replicaDirectory;
+    private final LogPosition start;
     private final StoreResources resources;
     private final ReplicaRepair replicaRepair;
     private final Runnable onChange;
@@ -58,10 +59,19 @@ final class ReplicaStateMachine extends BaseStateMachine {
     private volatile boolean isRepairing;
     private volatile boolean stopped;
 
+    /**
+     * @param start the position of a replica that has applied nothing yet
+     */
     ReplicaStateMachine(
-            GroupName group, ReplicaDirectory home, StoreResources resources, ReplicaRepair healing, Runnable changed) {
+            GroupName group,
+            ReplicaDirectory home,
+            LogPosition start,
+            StoreResources resources,
+            ReplicaRepair healing,
+            Runnable changed) {
         this.group = requireNonNull(group, "group");
         this.replicaDirectory = requireNonNull(home, "home");
+        this.start = requireNonNull(start, "start");
         this.resources = requireNonNull(resources, "resources");
         this.replicaRepair = requireNonNull(healing, "healing");
         this.onChange = requireNonNull(changed, "changed");
@@ -201,9 +211,10 @@ final class ReplicaStateMachine extends BaseStateMachine {
 
     private void open() throws IOException {
         ReplicaStore store = ReplicaStore.open(resources, replicaDirectory);
+        store.skip(start);
         if (snapshots.newest().isEmpty() && store.applied().index() >= 0) {
-            snapshots.take(
-                    store); // the process ended during a replacement, and the log may not have the entries in between
+            // The group is new. Or the process ended during a replacement, and the log may lack the entries in between.
+            snapshots.take(store);
         }
         LogPosition at = snapshots.newest().map(SnapshotStorage::positionOf).orElse(LogPosition.NONE);
         if (at.index() > store.applied().index()) {
