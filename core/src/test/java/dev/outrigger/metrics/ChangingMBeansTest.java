@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestReporter;
 
 /** A host with an MBean for each session, and a row for each query. */
 @Tag("slow")
+@Tag("soak")
 class ChangingMBeansTest {
 
     private static final int RENAMED = 2_000;
