@@ -96,14 +96,15 @@ class RestartTest {
             byte[] value = new byte[4096];
             new Random(1).nextBytes(value);
             TestCluster.setAll(writer.keys(), names(IN_SHARD_0, KEYS), key -> value);
-            assertThat(logOf(cluster, "n1")).as("what is left of the log").noneMatch(name -> name.startsWith("log_0-"));
+            assertThat(logOf(cluster, "n1")).as("what is left of the log").noneMatch(name -> name.startsWith("log_1-"));
             Path snapshots = cluster.directoryOf("n3").resolve("shards/0/snapshots");
-            assertThat(Directories.list(snapshots)).isEmpty();
+            Path ofFounding = snapshots.resolve("1_0");
+            assertThat(Directories.list(snapshots)).containsExactly(ofFounding);
 
             RaftEngine back = cluster.start("n3");
 
             awaitEqual(cluster, writer, back);
-            assertThat(Directories.list(snapshots)).as("what was sent").isNotEmpty();
+            assertThat(Directories.list(snapshots)).as("what was sent").anyMatch(one -> !one.equals(ofFounding));
             assertThat(back.keys().countKeys(0)).isEqualTo(KEYS);
             cluster.stop("n3");
             back = cluster.start("n3");
