@@ -149,9 +149,10 @@ class RestoreRehearsalTest {
         assertThat(backup("b1").optionalString("proven_by")).isEmpty();
     }
 
+    /** Asks the host, since the check for space leaves an empty directory with a random name beside that of the rehearsal. */
     private Path stagedShard() throws IOException {
-        Path restore = TestFiles.list(directory.resolve("data/staging")).get(0);
-        return restore.resolve("users/shards/0");
+        String restore = node.tables.staged().iterator().next().restore().value();
+        return directory.resolve("data/staging").resolve(restore).resolve("users/shards/0");
     }
 
     @Test
