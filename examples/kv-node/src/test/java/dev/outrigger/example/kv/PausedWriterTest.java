@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node is paused while it writes a backup, as a frozen virtual machine is, and continues when another process has taken over its volume. */
-@Tag("integration")
+@Tag("slow")
 final class PausedWriterTest {
 
     private static final String CREATE = "dev.outrigger.backup.internal.create.";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up all shards of three nodes and restores them, also while the coordinator or the leader of a shard is killed. */
-@Tag("integration")
+@Tag("slow")
 class ClusterBackupTest {
 
     private static final int CLIENTS = 8;
