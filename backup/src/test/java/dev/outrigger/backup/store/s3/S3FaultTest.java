@@ -12,6 +12,7 @@ import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStoreContract;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.backup.store.s3.FaultyProxy.Fault;
 import dev.outrigger.backup.store.s3.FaultyProxy.RequestType;
@@ -180,14 +181,18 @@ class S3FaultTest {
         proxy.plan((step, nth) -> step == RequestType.PUT && nth <= 2 ? Fault.CONFLICT : Fault.NONE);
         store.putIfAbsent(NAME, SMALL);
         assertThat(proxy.requestCount(RequestType.PUT)).isGreaterThanOrEqualTo(3);
+    }
 
-        ObjectName large = new ObjectName("large");
+    @Test
+    void aConflictAtTheCompletionNeedsANewUpload() throws Exception {
         proxy.plan((step, nth) -> step == RequestType.COMPLETE && nth == 1 ? Fault.CONFLICT : Fault.NONE);
-        try (ObjectSink sink = store.create(large, ObjectStoreContract.MAX_BYTES)) {
-            sink.write(LARGE);
-            sink.commit();
-        }
-        assertThat(proxy.requestCount(RequestType.COMPLETE)).isGreaterThanOrEqualTo(2);
+        assertThatThrownBy(() -> write(store, LARGE))
+                .isInstanceOfSatisfying(
+                        StoreException.class, e -> assertThat(e.kind()).isEqualTo(StoreException.Kind.WAIT));
+        assertThat(direct.removeUnfinished("", true)).isZero();
+
+        write(store, LARGE);
+        assertThat(proxy.requestCount(RequestType.COMPLETE)).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -269,8 +274,7 @@ class S3FaultTest {
         proxy.plan((step, nth) -> Fault.STALLED);
         assertThatThrownBy(() -> store.list("", "", 1))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith("location: " + location + ": ")
-                .hasMessageContaining("(expected: ");
+                .hasMessageStartingWith(location + ": ListObjectsV2: no answer in time (expected: ");
     }
 
     @Test
@@ -278,7 +282,7 @@ class S3FaultTest {
         proxy.plan((step, nth) -> Fault.NOT_IMPLEMENTED);
         assertThatThrownBy(() -> store.putIfAbsent(NAME, SMALL))
                 .isInstanceOf(ConditionalPutUnsupportedException.class)
-                .hasMessage("location: " + location + " (expected: a store that honours If-None-Match)");
+                .hasMessage("PutObject: 501 NotImplemented (expected: a store that honours If-None-Match)");
         assertThat(store.probe("node-1")).isEqualTo(new StoreCapabilities(false, true));
         try (S3Connection accepted = S3ProxyClients.connect(S3ProxyClients.settings(proxy.endpoint())
                 .allowUnconditionalStore()
