@@ -50,6 +50,9 @@ public record RestorePlan(
     /** The size limit of a stored plan. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
 
+    /** The version of a plan with obstacles. One without them has version 1, which is not written. */
+    private static final int FORMAT_VERSION = 2;
+
     private static final int MAX_REASONS_CHARS = 50_000;
     private static final int MIN_REASON_CHARS = 80;
 
@@ -163,6 +166,7 @@ public record RestorePlan(
                     .field("draft", isDraft)
                     .objects("tables", tables, RestorePlan::write);
             if (!obstacles.isEmpty()) {
+                json.field("format_version", FORMAT_VERSION);
                 json.objects(
                         "obstacles",
                         new TreeMap<>(obstacles).entrySet(),
@@ -194,10 +198,14 @@ public record RestorePlan(
     /**
      * Parses a plan.
      *
-     * @throws RuntimeException if it is malformed
+     * @throws RuntimeException if it is malformed, or of a later version
      */
     static RestorePlan decode(byte[] document) {
         JsonObject json = JsonReader.object(document, MAX_BYTES);
+        long version = json.optionalLong("format_version").orElse(1);
+        if (version > FORMAT_VERSION) {
+            throw new IllegalArgumentException("format_version: " + version + " (expected: <= " + FORMAT_VERSION + ")");
+        }
         Optional<NodeAddress> coordinator = json.optionalString("coordinator").map(NodeAddress::new);
         List<PlannedTable> tables = json
                 .optionalObjects("tables")

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.restore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -72,5 +73,22 @@ class RestorePlansTest {
         assertThat(without).doesNotContain("obstacles");
         assertThat(RestorePlan.decode(sample.getBytes(UTF_8)))
                 .isEqualTo(plan.withObstacle(N2, Optional.of("no answer")));
+    }
+
+    @Test
+    void aPlanWithObstaclesHasVersion2AndALaterVersionIsRefused() {
+        String sample = """
+                {"restore_id":"r1","backup_id":"b1","location":"file:///backups","token":"t","replaces":true,\
+                "coordinator":"n1","draft":false,"tables":[],\
+                "format_version":2,"obstacles":[{"address":"n2","reason":"no answer"}]}""";
+        RestorePlan read = RestorePlan.decode(sample.getBytes(UTF_8));
+
+        assertThat(read.obstacle(N2)).contains("no answer");
+        assertThat(new String(read.encode(), UTF_8).strip()).isEqualTo(sample);
+        assertThat(new String(read.withObstacle(N2, Optional.empty()).encode(), UTF_8))
+                .doesNotContain("format_version");
+        byte[] later =
+                sample.replace("\"format_version\":2", "\"format_version\":3").getBytes(UTF_8);
+        assertThatThrownBy(() -> RestorePlan.decode(later)).hasMessage("format_version: 3 (expected: <= 2)");
     }
 }
