@@ -118,7 +118,12 @@ public final class StatusText implements Handler {
         if (report.shards().counts().map(ShardCounts::total).orElse(1) > 0) {
             table.add("shards", shards(report));
         }
-        lines.forEach((name, line) -> table.add(name, lineOf(name, line)));
+        lines.forEach((name, line) -> {
+            String text = lineOf(name, line);
+            if (!text.isEmpty()) {
+                table.add(name, text);
+            }
+        });
         table.add(
                 "see",
                 node.pathPrefix() + "/ready?verbose for the checks, and " + node.pathPrefix() + "/ for all routes");

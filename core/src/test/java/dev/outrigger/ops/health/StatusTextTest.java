@@ -118,6 +118,19 @@ class StatusTextTest {
     }
 
     @Test
+    void aLineWithoutTextIsLeftOut() {
+        StatusText text = new StatusText(
+                new StatusText.Node("n1", "1.2", ""),
+                monitor::report,
+                Optional::empty,
+                () -> false,
+                Map.of("note", () -> "", "jobs", () -> "none runs"));
+        assertThat(ProbeClient.responseText(text.handle(FakeRequest.get("/?verbose"))))
+                .contains("\njobs      none runs\n")
+                .doesNotContain("note");
+    }
+
+    @Test
     void aNodeThatCouldNotLeaveSaysSoAndNotThatItShutsDown() {
         recovery.open();
         get();
