@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.http.CatalogRoutes;
 import dev.outrigger.backup.internal.http.DroppedTableRoutes;
 import dev.outrigger.backup.internal.http.JobResponse;
 import dev.outrigger.backup.internal.http.JobRoutes;
+import dev.outrigger.backup.internal.http.ReplacementRoutes;
 import dev.outrigger.backup.internal.http.RestoreRoutes;
 import dev.outrigger.backup.internal.jobs.BackupService;
 import dev.outrigger.backup.internal.jobs.BackupTask;
@@ -27,6 +28,9 @@ import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobs;
+import dev.outrigger.backup.internal.replacement.OtherMembers;
+import dev.outrigger.backup.internal.replacement.ReplacementNote;
+import dev.outrigger.backup.internal.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.internal.schedule.BackupScheduler;
@@ -109,11 +113,12 @@ public final class Backups implements Extension, AutoCloseable {
     private final JobServices services;
     private final Topology topology;
     private final LatestBackups latest;
+    private final ReplacementSearch search;
 
     Backups(BackupsBuilder settings, JobStores jobStores) {
         this.jobStores = jobStores;
         this.stateCheck =
-                new StateDirectoryCheck(settings.stateDirectory, jobStores.plans()::unreadable, this::keepScheduled);
+                new StateDirectoryCheck(settings.stateDirectory, jobStores.plans()::unreadable, this::maintain);
         this.stores = new ObjectStores(
                 AllowedLocations.of(settings.roots),
                 settings.s3InUse(),
@@ -133,13 +138,19 @@ public final class Backups implements Extension, AutoCloseable {
                 .workers(WORKERS + hostWorkers + chosen.workers())
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
-        this.services = JobContexts.services(settings, stores, jobStores, queue);
+        this.services = JobContexts.services(settings, stores, jobStores, queue, this::askMembers);
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
         this.maintenance = new MaintenanceService(services, restores, topology.rehearsedShards());
         this.droppedTables = new DroppedTableService(services);
         this.scheduler = topology.newScheduler(backups);
+        this.search = new ReplacementSearch(
+                services.replacement(),
+                services.backup(),
+                services.repositories(),
+                maintenance::list,
+                settings::isOnlyRead);
 
         this.locationCheck = new LocationCheck(
                 policies.locations().isEmpty() ? settings.roots : policies.locations(),
@@ -154,6 +165,10 @@ public final class Backups implements Extension, AutoCloseable {
 
     private Collection<Task> jobs() {
         return queue.tasks();
+    }
+
+    private OtherMembers.Answers askMembers() {
+        return topology.otherMembers().ask();
     }
 
     private void addTaskTypes(TaskOptions options) {
@@ -202,6 +217,9 @@ public final class Backups implements Extension, AutoCloseable {
                 .routes(this::routes)
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
                 .prefixedMetrics(sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest::metric))
+                .statusLine(
+                        "note",
+                        () -> search.note().map(ReplacementNote::message).orElse(""))
                 .statusLine("backup", () -> metrics.lastBackup(latest.describeFailures()))
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
@@ -215,11 +233,17 @@ public final class Backups implements Extension, AutoCloseable {
         routes.addAll(JobRoutes.of(queue, sidecar.adminPrefix(), sidecar::isDraining));
         routes.addAll(CatalogRoutes.of(
                 maintenance,
-                new BackupOverview(maintenance, this::locations, scheduler::nextBackup),
+                new BackupOverview(
+                        maintenance,
+                        this::locations,
+                        scheduler::nextBackup,
+                        services.backup().writer(),
+                        search::note),
                 latest,
                 jobs,
                 sidecar));
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
+        routes.addAll(ReplacementRoutes.of(services.replacement(), search::note, sidecar));
         routes.addAll(RestoreRoutes.of(restores, maintenance, jobs, sidecar));
         return DryRunGuard.protect(routes);
     }
@@ -262,7 +286,11 @@ public final class Backups implements Extension, AutoCloseable {
         }
     }
 
-    private void keepScheduled() {
+    /** Called by each check of the state directory. */
+    private void maintain() {
+        if (started || !startedByHost) {
+            search.startIfDue();
+        }
         if (started && !scheduled) {
             schedule();
         } else if (started) {
@@ -305,7 +333,7 @@ public final class Backups implements Extension, AutoCloseable {
         topology.close();
         queue.close();
         waitingBackups.close();
-        locationCheck.close(stores::close);
+        locationCheck.close(() -> search.close(stores::close));
         jobStores.close();
     }
 }

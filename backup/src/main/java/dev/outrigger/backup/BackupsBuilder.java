@@ -387,7 +387,7 @@ public final class BackupsBuilder {
         RequiredLibraries.check(roots);
         BackupsValidation.check(this, placement.isPresent());
         OwnDirectories.reserve(this);
-        JobStores jobStores = JobStores.open(stateDirectory, plans);
+        JobStores jobStores = JobStores.open(stateDirectory, plans, clock.instant());
         try {
             ZstdNativeLibrary.load(stateDirectory);
             return new Backups(this, jobStores);

@@ -11,12 +11,17 @@ import dev.outrigger.backup.internal.jobs.RestoreGate;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.replacement.OtherMembers;
+import dev.outrigger.backup.internal.replacement.Replacement;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.store.Location;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.UUID;
 
 /** Creates what the jobs of one node share from its settings. */
@@ -25,7 +30,8 @@ final class JobContexts {
     private JobContexts() {}
 
     /** Reads the recorded jobs, so that what they know is known before the first request. */
-    static JobServices services(BackupsBuilder settings, ObjectStores stores, JobStores jobStores, TaskQueue queue) {
+    static JobServices services(
+            BackupsBuilder settings, ObjectStores stores, JobStores jobStores, TaskQueue queue, OtherMembers members) {
         BackupContext backup = new BackupContext(
                 settings.nodeId,
                 settings.writer(),
@@ -56,8 +62,19 @@ final class JobContexts {
                 settings.parallelShards,
                 new DamageReporter(backup, repositories, metrics),
                 new RestorePriority());
+        Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
+        locations.addAll(settings.roots);
+        Replacement replacement = new Replacement(jobStores.replacement(), backup, locations, repositories, members);
         return new JobServices(
-                backup, restore, repositories, queue, settings.policies, metrics, new RestoreGate(), settings.nanoTime);
+                backup,
+                restore,
+                repositories,
+                queue,
+                settings.policies,
+                metrics,
+                new RestoreGate(),
+                replacement,
+                settings.nanoTime);
     }
 
     /** Returns a clock that nobody can set: leases, deadlines and backoffs depend on it. */

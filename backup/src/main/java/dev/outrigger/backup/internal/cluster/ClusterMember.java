@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.node.Topology;
+import dev.outrigger.backup.internal.replacement.OtherMembers;
 import dev.outrigger.backup.internal.restore.RestorePlanner;
 import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.schedule.LatestBackups;
@@ -112,6 +113,11 @@ public final class ClusterMember implements Topology {
     @Override
     public BackupScheduler newScheduler(BackupService backups) {
         return new ClusterScheduler(services, backups, placement.self());
+    }
+
+    @Override
+    public OtherMembers otherMembers() {
+        return members::replacements;
     }
 
     @Override

@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.http.JobJson;
+import dev.outrigger.backup.internal.replacement.OtherMembers;
+import dev.outrigger.backup.internal.replacement.ReplacementState;
 import dev.outrigger.backup.internal.task.TaskConflictException;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
@@ -24,10 +26,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /** Calls the members that the host's placement lists: this member directly, the others by HTTP. */
@@ -181,6 +185,45 @@ public final class HttpMemberClient implements MemberClient {
             LOG.debug("Member {} did not respond", member, e);
             return false;
         }
+    }
+
+    /** Asks all other members for their {@link ReplacementState}. One of an earlier version does not have the route. */
+    OtherMembers.Answers replacements() {
+        Set<NodeAddress> others;
+        try {
+            others = new TreeSet<>(callHost(placement::members).keySet());
+            others.remove(placement.self());
+        } catch (IOException e) {
+            LOG.debug("The members are unknown", e);
+            return new OtherMembers.Answers(false, List.of(), true);
+        }
+        List<ReplacementState> states = new ArrayList<>();
+        for (NodeAddress member : others) {
+            try {
+                Optional<ReplacementState> state = replacement(member);
+                if (state.isEmpty()) {
+                    return new OtherMembers.Answers(true, List.of(), false);
+                }
+                states.add(state.get());
+            } catch (IOException | RuntimeException e) { // The host's supplier of the token may fail.
+                LOG.debug("Member {} did not tell whether it is new", member, e);
+            }
+        }
+        return new OtherMembers.Answers(false, states, states.isEmpty() && !others.isEmpty());
+    }
+
+    private Optional<ReplacementState> replacement(NodeAddress member) throws IOException {
+        PeerClient.Response response = send(member, "/replacement", new byte[0]);
+        // A proxy without a back end may answer 404 too.
+        if (response.status() == NOT_FOUND
+                && send(member, "/jobs?limit=1", new byte[0]).status() == OK) {
+            return Optional.empty();
+        }
+        if (response.status() != OK) {
+            throw new IOException("member " + member.value() + ": " + response.error());
+        }
+        Optional<JsonObject> state = response.json().optionalObject("state");
+        return state.isPresent() ? Optional.of(ReplacementState.read(state.get())) : Optional.empty();
     }
 
     /** Sends a request to a path below the prefix of the admin API. */

@@ -74,6 +74,7 @@ public final class BackupExpiration {
             throw e;
         }
         writerBackups.removeUnusedEntries();
+        writerBackups.removeExpiredHolds();
         writerBackups.removeUnusedDeclarations(Set.of());
         List<BackupId> deleted = delete(expired(rule, backups), Optional.of(writerBackups));
         backups.stream()

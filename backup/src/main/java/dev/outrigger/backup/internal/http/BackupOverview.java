@@ -6,6 +6,8 @@ import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.replacement.ReplacementNote;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -48,6 +50,8 @@ public final class BackupOverview {
     private final MaintenanceService maintenance;
     private final Supplier<Set<Location>> locations;
     private final Supplier<Optional<Instant>> nextBackup;
+    private final WriterName writer;
+    private final Supplier<Optional<ReplacementNote>> note;
     private final DaemonThreadPool threads = DaemonThreadPool.of("list", MAX_THREADS);
 
     /** The queries that are not answered yet. So a location that hangs has one thread, however often it is asked. */
@@ -61,12 +65,19 @@ public final class BackupOverview {
     /**
      * @param locations returns the known locations
      * @param nextBackup returns when the next scheduled backup is due
+     * @param writer of this node
      */
     public BackupOverview(
-            MaintenanceService maintenance, Supplier<Set<Location>> locations, Supplier<Optional<Instant>> nextBackup) {
+            MaintenanceService maintenance,
+            Supplier<Set<Location>> locations,
+            Supplier<Optional<Instant>> nextBackup,
+            WriterName writer,
+            Supplier<Optional<ReplacementNote>> note) {
         this.maintenance = maintenance;
         this.locations = locations;
         this.nextBackup = nextBackup;
+        this.writer = writer;
+        this.note = note;
     }
 
     /** A backup, and the restores that use it. */
@@ -79,12 +90,15 @@ public final class BackupOverview {
      * @param truncated whether there are more
      * @param locations why the backups at a location could not be listed now; empty if they were
      * @param nextBackup when the next scheduled backup is due on this node
+     * @param writer of this node
      */
     record Result(
             List<Found> backups,
             boolean truncated,
             TreeMap<String, Optional<String>> locations,
-            Optional<Instant> nextBackup) {}
+            Optional<Instant> nextBackup,
+            WriterName writer,
+            Optional<ReplacementNote> note) {}
 
     private record Query(Location location, int limit) {}
 
@@ -123,7 +137,9 @@ public final class BackupOverview {
                 backups.subList(0, Math.min(limit, backups.size())),
                 truncated || backups.size() > limit,
                 errors,
-                nextBackup.get());
+                nextBackup.get(),
+                writer,
+                note.get());
     }
 
     /** Lists the newest backups of each location. */

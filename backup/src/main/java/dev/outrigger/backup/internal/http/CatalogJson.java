@@ -37,24 +37,27 @@ final class CatalogJson {
     }
 
     /**
-     * Returns the backups of several locations: {@code {backups, truncated, next:null, locations:[{location, error}], next_backup_at,
-     * latest_failure, …}}.
+     * Returns the backups of several locations: {@code {backups, truncated, next:null, locations:[{location, error}], next_backup_at, writer,
+     * replacement, latest_failure, …}}.
      */
     static byte[] overview(BackupOverview.Result result, Optional<EndedBackup> failure) {
-        return JsonWriter.object(json -> writeFailure(
-                json.objects("backups", result.backups(), (fields, found) -> {
-                            write(fields, found.entry());
-                            writeRestores(fields, found.restores());
-                        })
-                        .field("truncated", result.truncated())
-                        .nullField("next")
-                        .objects(
-                                "locations",
-                                result.locations().entrySet(),
-                                (fields, location) -> fields.field("location", location.getKey())
-                                        .field("error", location.getValue().orElse(null)))
-                        .field("next_backup_at", result.nextBackup().orElse(null)),
-                failure));
+        return JsonWriter.object(json -> {
+            json.objects("backups", result.backups(), (fields, found) -> {
+                        write(fields, found.entry());
+                        writeRestores(fields, found.restores());
+                    })
+                    .field("truncated", result.truncated())
+                    .nullField("next")
+                    .objects(
+                            "locations",
+                            result.locations().entrySet(),
+                            (fields, location) -> fields.field("location", location.getKey())
+                                    .field("error", location.getValue().orElse(null)))
+                    .field("next_backup_at", result.nextBackup().orElse(null))
+                    .field("writer", result.writer().value());
+            result.note().ifPresent(note -> json.object("replacement", note::write));
+            writeFailure(json, failure);
+        });
     }
 
     private static void writeFailure(JsonWriter json, Optional<EndedBackup> failure) {

@@ -71,7 +71,9 @@ public final class BackupTask extends JobAttempt {
         BackupSnapshots snapshots = waiting.resume(control.task().id());
         boolean waits = false;
         try (BackupRepository repository = services.repositories().open(request.location())) {
-            BackupOutcome outcome = at(repository).run(snapshots);
+            BackupAttempt attempt = at(repository);
+            services.replacement().beforeBackup(repository);
+            BackupOutcome outcome = attempt.run(snapshots);
             return repository.caveats().contains(StoreCaveat.HIDES_UPLOADS)
                     ? outcome.withWarning(StoreCaveat.HIDES_UPLOADS.warning())
                     : outcome;

@@ -49,6 +49,9 @@ public final class GcTask extends MaintenanceTask {
         Long lastCollection = null;
         if (!request.dryRun()) {
             services.repositories().probe(repository);
+            if (rule.isPresent()) {
+                services.replacement().beforeRule(repository);
+            }
             summary.recordLongestRestore(
                     maintenance.markerCleanup(repository, control).run());
             // Until this job has ended, the next one is a whole collection: it removes what this one leaves.

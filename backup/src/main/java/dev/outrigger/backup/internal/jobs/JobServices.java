@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.replacement.Replacement;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
@@ -27,6 +28,7 @@ public record JobServices(
         BackupPolicies policies,
         BackupMetrics metrics,
         RestoreGate restoreGate,
+        Replacement replacement,
         LongSupplier nanoTime) {
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -36,7 +38,7 @@ public record JobServices(
     }
 
     public RestoreProtection protection() {
-        return new RestoreProtection(backup, repositories);
+        return new RestoreProtection(backup, repositories, replacement);
     }
 
     /** Records the follow-up of an ended job. Its failure does not change the result of that job; the next start repeats the follow-up. */

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.replacement.Replacement;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -33,10 +34,12 @@ public final class RestoreProtection {
 
     private final BackupContext context;
     private final Repositories repositories;
+    private final Replacement replacement;
 
-    public RestoreProtection(BackupContext context, Repositories repositories) {
+    public RestoreProtection(BackupContext context, Repositories repositories, Replacement replacement) {
         this.context = context;
         this.repositories = repositories;
+        this.replacement = replacement;
     }
 
     /** Tells whether a restore was requested from this node. */
@@ -95,7 +98,7 @@ public final class RestoreProtection {
 
     /**
      * Ends the protection. If that fails, the next garbage collection of this node does it. Tables that exist again do not count as dropped any
-     * more.
+     * more, and may end the note of a replacement.
      *
      * @param tables the outcome of the restore
      */
@@ -120,6 +123,9 @@ public final class RestoreProtection {
                     backup,
                     restored,
                     e);
+        }
+        if (!restored.isEmpty()) {
+            replacement.restored(location, backup, restored);
         }
     }
 

@@ -17,6 +17,7 @@ public sealed interface RepositoryFile
                 .or(() -> VerificationName.of(name))
                 .or(() -> IndexEntry.parse(name))
                 .or(() -> DroppedTableName.of(name))
+                .or(() -> HoldName.of(name))
                 .or(() -> RehearsalName.of(name));
     }
 
@@ -41,7 +42,7 @@ public sealed interface RepositoryFile
 
     /** The name of a record: a small file about a backup or a writer, which no restore needs. */
     sealed interface RecordName extends RepositoryFile
-            permits BackupRecordName, IndexEntry, DroppedTableName, RehearsalName {}
+            permits BackupRecordName, IndexEntry, DroppedTableName, HoldName, RehearsalName {}
 
     /** The name of a record that is removed with its backup. */
     sealed interface BackupRecordName extends RecordName permits MarkerName, VerificationName {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.replacement.ReplacementFile;
 import dev.outrigger.backup.internal.restore.FilePlanStore;
 import dev.outrigger.backup.internal.restore.MonitoredPlanStore;
 import dev.outrigger.backup.internal.task.FileTaskStore;
@@ -8,17 +9,23 @@ import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.log.LogQueue;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The persistent state of jobs: task records and the plans of restores.
  *
  * @param tasks stores the task records
  * @param plans stores the plans, in files or in a store of the host, which is not closed
+ * @param replacement stores what the node has found out since the directory was new
  */
-public record JobStores(TaskStore tasks, MonitoredPlanStore plans) implements AutoCloseable {
+public record JobStores(TaskStore tasks, MonitoredPlanStore plans, ReplacementFile replacement)
+        implements AutoCloseable {
 
     /** The directory for the parts of large uploads, below the state directory. */
     public static final String PARTS = "parts";
@@ -35,16 +42,32 @@ public record JobStores(TaskStore tasks, MonitoredPlanStore plans) implements Au
      * Opens the stores below a directory. Only one process can have them open.
      *
      * @param hostPlans the plan store of the host, if it has its own
+     * @param now recorded if the directory is new
      * @throws IOException if a store cannot be opened, or another process uses it
      */
-    public static JobStores open(Path state, Optional<PlanStore> hostPlans) throws IOException {
+    public static JobStores open(Path state, Optional<PlanStore> hostPlans, Instant now) throws IOException {
+        // Before the store of tasks has its first file, so that a crash does not make a new directory look used.
+        Optional<ReplacementFile> created =
+                isUsed(state.resolve(TASKS)) ? Optional.empty() : Optional.of(ReplacementFile.create(state, now));
         TaskStore tasks = openTasks(state.resolve(TASKS));
         try {
             PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
-            return new JobStores(tasks, new MonitoredPlanStore(plans));
+            return new JobStores(
+                    tasks, new MonitoredPlanStore(plans), created.orElseGet(() -> ReplacementFile.open(state)));
         } catch (IOException | RuntimeException e) {
             tasks.close();
             throw e;
+        }
+    }
+
+    /** Every release has left a lock file there. */
+    private static boolean isUsed(Path tasks) {
+        try (Stream<Path> files = Files.list(tasks)) {
+            return files.findAny().isPresent();
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            return true; // Opening the store fails too, and tells why.
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.CheckOptions;
@@ -12,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -92,20 +92,9 @@ public final class LocationCheck implements HealthCheck {
     public void close(Runnable closeStores) {
         List<Thread> threads =
                 trials.stream().flatMap(trial -> trial.close().stream()).toList();
-        join(threads, PATIENCE);
+        Interrupts.join(threads, PATIENCE);
         threads.forEach(Thread::interrupt);
         closeStores.run();
-        join(threads, CLOSE_TIMEOUT);
-    }
-
-    private static void join(List<Thread> threads, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        try {
-            for (Thread thread : threads) {
-                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.join(threads, CLOSE_TIMEOUT);
     }
 }

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.replacement.OtherMembers;
 import dev.outrigger.backup.internal.restore.RestorePlanner;
 import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.schedule.LatestBackups;
@@ -47,6 +48,11 @@ public interface Topology {
     RestoreService.Coordinator restores();
 
     BackupScheduler newScheduler(BackupService backups);
+
+    /** Returns the other members of the cluster. */
+    default OtherMembers otherMembers() {
+        return OtherMembers.NONE;
+    }
 
     /** Returns the location of a job that writes a backup, or this node's part of one; empty for other jobs. */
     default Optional<Location> writesTo(Task job) {

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.retention;
 
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.HoldName;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.retention.RetentionDecision.Keep;
@@ -24,9 +25,14 @@ import java.util.stream.Collectors;
  *     somebody {@linkplain DroppedTables declares} that it was dropped. If all copies of a table are damaged, all of them stay.
  * </ul>
  *
+ * <p>The backups of a {@linkplain HoldName hold} count by themselves too, and the newest good one of them stays.
+ *
  * <p>Order comes from sequence numbers. No clock matters here. Stateless.
  */
 public final class Retention {
+
+    private static final String HELD =
+            " from before its writer started with a new state directory, and later backups may be empty";
 
     private Retention() {}
 
@@ -40,7 +46,8 @@ public final class Retention {
     public static Map<BackupId, RetentionDecision> decide(Optional<RetentionRule> rule, List<WriterBackup> backups) {
         List<WriterBackup> newestFirst =
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
-        Map<BackupId, String> lastCopies = lastCopies(newestFirst);
+        Map<BackupId, String> lastCopies = copies(newestFirst);
+        Map<BackupId, String> held = held(newestFirst);
         Map<BackupId, RetentionDecision> decisions = new LinkedHashMap<>();
         Set<TableName> newerTables = new HashSet<>();
         long newerGood = 0;
@@ -53,7 +60,13 @@ public final class Retention {
                 decisions.put(backup.id(), new Keep(withoutRule(backup.rule())));
                 continue;
             }
-            decisions.put(backup.id(), decide(own.get(), newerGood, lastCopy));
+            decisions.put(
+                    backup.id(),
+                    held.containsKey(backup.id())
+                            ? new Keep(
+                                    held.get(backup.id())
+                                            + ". It stays until its tables are restored and backed up again, or until DELETE /replacement")
+                            : decide(own.get(), newerGood, lastCopy));
             newerGood += backup.isDamaged() ? 0 : 1;
         }
         return decisions;
@@ -103,6 +116,28 @@ public final class Retention {
 
     /** Returns the backups that have a copy of a table which must stay, and the reason. */
     public static Map<BackupId, String> lastCopies(List<WriterBackup> newestFirst) {
+        Map<BackupId, String> reasons = copies(newestFirst);
+        reasons.putAll(held(newestFirst));
+        return reasons;
+    }
+
+    private static Map<BackupId, String> held(List<WriterBackup> newestFirst) {
+        Map<BackupId, String> reasons = new HashMap<>();
+        for (List<WriterBackup> held : newestFirst.stream()
+                .filter(backup -> backup.hold().isPresent())
+                .collect(Collectors.groupingBy(WriterBackup::hold))
+                .values()) {
+            reasons.putAll(copies(held));
+            held.stream()
+                    .filter(backup -> !backup.isDamaged())
+                    .findFirst()
+                    .ifPresent(backup -> reasons.put(backup.id(), "it is the last good backup"));
+        }
+        reasons.replaceAll((id, reason) -> reason + HELD);
+        return reasons;
+    }
+
+    private static Map<BackupId, String> copies(List<WriterBackup> newestFirst) {
         Map<BackupId, String> reasons = new HashMap<>();
         Set<TableName> good = new HashSet<>();
         Set<TableName> verified = new HashSet<>();

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.retention;
 
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.HoldName;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.TableName;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param tables that the backup has completely, without those that were dropped on purpose
  * @param verification what the last verification found; empty if the backup was never verified
  * @param damagedTables of which a file is known to be damaged; empty if the backup is damaged, and not all its damage is known
+ * @param hold the sequence number of the first {@linkplain HoldName hold} that includes the backup
  */
 public record WriterBackup(
         BackupId id,
@@ -27,7 +29,8 @@ public record WriterBackup(
         long sizeBytes,
         List<TableName> tables,
         Optional<Outcome> verification,
-        Optional<Set<TableName>> damagedTables) {
+        Optional<Set<TableName>> damagedTables,
+        Optional<Long> hold) {
 
     public static final Comparator<WriterBackup> NEWEST_FIRST = Comparator.comparingLong(WriterBackup::sequence)
             .thenComparing(WriterBackup::id)
@@ -37,7 +40,11 @@ public record WriterBackup(
     WriterBackup without(Set<TableName> dropped) {
         List<TableName> others =
                 tables.stream().filter(table -> !dropped.contains(table)).toList();
-        return new WriterBackup(id, sequence, rule, sizeBytes, others, verification, damagedTables);
+        return new WriterBackup(id, sequence, rule, sizeBytes, others, verification, damagedTables, hold);
+    }
+
+    WriterBackup withHold(Optional<Long> first) {
+        return new WriterBackup(id, sequence, rule, sizeBytes, tables, verification, damagedTables, first);
     }
 
     boolean isDamaged() {

@@ -50,6 +50,8 @@ public final class WriterBackups {
     private final List<IndexEntry> unused = new ArrayList<>();
     private Optional<DroppedTables> dropped = Optional.empty();
 
+    private Optional<Holds> holds = Optional.empty();
+
     /** The results of verifications when the backups were read. */
     private Map<BackupId, List<VerificationName>> results = Map.of();
 
@@ -85,6 +87,8 @@ public final class WriterBackups {
         // Before the index, which then has every backup that a declaration names, while it exists.
         dropped = Optional.of(DroppedTables.read(context, repository, writer, any -> true));
         List<IndexEntry> entries = index.entries(writer);
+        holds = Optional.of(Holds.read(
+                repository, writer)); // After the index, since a hold is written before the first entry above it.
         results = verifications.of(entries.stream().map(IndexEntry::id).collect(Collectors.toSet()));
         List<BadManifestException> malformed = Collections.synchronizedList(new ArrayList<>());
         List<Callable<Optional<WriterBackup>>> work = new ArrayList<>();
@@ -136,6 +140,9 @@ public final class WriterBackups {
                 .collect(Collectors.toSet());
         dropped = Optional.of(DroppedTables.read(context, repository, writer, name -> tables.contains(name.table())));
         results = knownResults;
+        if (rule.isPresent()) {
+            holds = Optional.of(Holds.read(repository, writer));
+        }
         for (IndexEntry entry : entries) {
             backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
         }
@@ -144,7 +151,9 @@ public final class WriterBackups {
 
     /** Returns what {@link #read} has returned. */
     public List<WriterBackup> known() {
-        return backups.stream().map(dropped.orElseThrow()::removeFrom).toList();
+        List<WriterBackup> known =
+                backups.stream().map(dropped.orElseThrow()::removeFrom).toList();
+        return holds.map(read -> read.applyTo(known)).orElse(known);
     }
 
     /** Returns a backup of which somebody has found damage since the backups were read. */
@@ -225,7 +234,8 @@ public final class WriterBackups {
                 summary.sizeBytes(),
                 summary.tables(),
                 own.stream().max(VerificationName.VALIDITY).map(VerificationName::outcome),
-                summary.damagedTables()));
+                summary.damagedTables(),
+                Optional.empty()));
     }
 
     /** Removes the declarations about dropped tables of which no copy is left. */
@@ -237,6 +247,11 @@ public final class WriterBackups {
         if (dropped.isPresent()) {
             dropped.get().removeUnused(existing);
         }
+    }
+
+    /** Removes the holds whose tables were restored and backed up again. */
+    public void removeExpiredHolds() throws IOException {
+        holds.orElseThrow().removeExpired(known());
     }
 
     /** Removes the index entries of backups that did not exist when they were read, unless they are being written. */

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,11 +38,12 @@ class RetentionTest {
     /**
      * Parses backups, the oldest first. A backup is written as its tables, one letter each, and then {@code +} if it was verified, {@code !}
      * if it is damaged ({@code !a} if only table a is, {@code !*} if not all damage is known), {@code ?} if it has no rule, and {@code #}
-     * if it has another rule.
+     * if it has another rule. {@code ;} follows the last backup of a hold.
      */
     private static List<WriterBackup> parse(String text) {
         List<WriterBackup> backups = new ArrayList<>();
-        for (String word : text.split(" ")) {
+        List<String> words = List.of(text.split(" "));
+        for (String word : words) {
             long sequence = backups.size() + 1;
             Optional<RuleName> rule = word.contains("?")
                     ? Optional.empty()
@@ -62,7 +64,11 @@ class RetentionTest {
                     0,
                     tables,
                     verification,
-                    damaged.startsWith("*") ? Optional.empty() : Optional.of(damagedTables(word, damaged, tables))));
+                    damaged.startsWith("*") ? Optional.empty() : Optional.of(damagedTables(word, damaged, tables)),
+                    LongStream.rangeClosed(sequence, words.size())
+                            .filter(last -> words.get((int) last - 1).endsWith(";"))
+                            .boxed()
+                            .findFirst()));
         }
         return backups;
     }
@@ -108,6 +114,12 @@ class RetentionTest {
                 "1    | ab+ a+ ab        | ''        | of each table",
                 "1    | ab ab+?          | ''        | enough newer ones of the rule are necessary",
                 "1    | ab+ ab ab+? ab   | 1 2       | a copy without a rule is a copy",
+                "1    | ab ab; ab ab     | 1 3       | backups after a hold are no copies of those in it",
+                "1    | ab ab!; ab ab    | 2 3       | the last good one of a hold stays",
+                "1    | ab+ ab; ab+ ab   | ''        | and the last verified one",
+                "1    | ab a; ab ab      | 3         | and the last copy of each table",
+                "1    | ab; ab ab; ab ab | 2 4       | each hold counts by itself",
+                "1    | ab _; ab         | ''        | its newest stays even if all its tables count as dropped",
             })
     void whatARuleDeletes(long keep, String backups, String deletable, String why) {
         List<WriterBackup> parsed = parse(backups);

@@ -50,13 +50,13 @@ class ArchitectureTest {
                 backup.internal.restore backup.internal.verify
             backup.internal.archive.tar: backup backup.internal.archive backup.internal.context backup.internal.create \
                 backup.internal.manifest backup.internal.repository backup.internal.restore backup.internal.verify
-            backup.internal.catalog: backup.internal.http backup.internal.jobs
+            backup.internal.catalog: backup backup.internal.http backup.internal.jobs backup.internal.replacement
             backup.internal.cluster: backup
             backup.internal.cluster.restore: backup.internal.cluster
             backup.internal.context: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
                 backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule \
-                backup.internal.verify
+                backup.internal.node backup.internal.replacement backup.internal.repository backup.internal.restore \
+                backup.internal.retention backup.internal.schedule backup.internal.verify
             backup.internal.create: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node \
                 backup.internal.schedule
             backup.internal.deletion: backup.internal.http backup.internal.jobs
@@ -68,22 +68,23 @@ class ArchitectureTest {
             backup.internal.jobs: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.node \
                 backup.internal.schedule
             backup.internal.manifest: backup backup.internal.catalog backup.internal.cluster backup.internal.context backup.internal.create \
-                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.node backup.internal.repository \
-                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify
+                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.node backup.internal.replacement \
+                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify
             backup.internal.metrics: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.jobs \
                 backup.internal.node
             backup.internal.names: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
                 backup.internal.context backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs \
-                backup.internal.manifest backup.internal.metrics backup.internal.repository backup.internal.restore \
-                backup.internal.retention backup.internal.schedule backup.internal.verify
+                backup.internal.manifest backup.internal.metrics backup.internal.replacement backup.internal.repository \
+                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify
             backup.internal.node: backup backup.internal.cluster
+            backup.internal.replacement: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node
             backup.internal.repository: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
                 backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.restore backup.internal.retention backup.internal.verify
+                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.retention backup.internal.verify
             backup.internal.restore: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http \
                 backup.internal.jobs backup.internal.node backup.internal.schedule
             backup.internal.retention: backup backup.internal.catalog backup.internal.cluster backup.internal.deletion backup.internal.jobs \
-                backup.internal.metrics backup.internal.schedule
+                backup.internal.metrics backup.internal.replacement backup.internal.schedule
             backup.internal.schedule: backup backup.internal.cluster backup.internal.http backup.internal.node
             backup.internal.task: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.jobs \
                 backup.internal.metrics backup.internal.node backup.internal.schedule
@@ -92,14 +93,14 @@ class ArchitectureTest {
             backup.peer: backup
             backup.spi: backup backup.directory backup.internal.archive backup.internal.catalog backup.internal.cluster \
                 backup.internal.cluster.restore backup.internal.context backup.internal.create backup.internal.host backup.internal.http \
-                backup.internal.jobs backup.internal.manifest backup.internal.names backup.internal.node backup.internal.repository \
-                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify backup.location \
-                backup.peer backup.store.s3
+                backup.internal.jobs backup.internal.manifest backup.internal.names backup.internal.node backup.internal.replacement \
+                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify \
+                backup.location backup.peer backup.store.s3
             backup.store: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
                 backup.internal.create backup.internal.deletion backup.internal.host backup.internal.http backup.internal.jobs \
-                backup.internal.manifest backup.internal.metrics backup.internal.names backup.internal.node backup.internal.repository \
-                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify backup.spi \
-                backup.store.file backup.store.s3
+                backup.internal.manifest backup.internal.metrics backup.internal.names backup.internal.node backup.internal.replacement \
+                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify \
+                backup.spi backup.store.file backup.store.s3
             backup.store.file: backup.internal.http backup.internal.repository backup.internal.task
             backup.store.s3: backup.internal.repository
             cluster: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.restore backup.peer backup.spi \
@@ -108,8 +109,8 @@ class ArchitectureTest {
             concurrent: backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.schedule \
                 backup.internal.task file.internal health.internal ops.health secrets
             file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
-            file.internal: backup.directory backup.internal.restore backup.internal.task backup.store.file http.auth netty \
-                netty.internal.server netty.internal.tls ops.health secrets
+            file.internal: backup.directory backup.internal.replacement backup.internal.restore backup.internal.task backup.store.file \
+                http.auth netty netty.internal.server netty.internal.tls ops.health secrets
             health: backup backup.internal.jobs backup.internal.node backup.internal.schedule cluster cluster.internal health.internal netty \
                 ops ops.admin ops.health
             health.internal: cluster.internal health netty ops.admin ops.cluster ops.health
@@ -119,16 +120,16 @@ class ArchitectureTest {
             http.internal: backup backup.internal.http backup.store.s3 http netty netty.internal.dispatch netty.internal.server openapi \
                 ops.admin ops.health ops.scrape
             json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.deletion \
-                backup.internal.http backup.internal.jobs backup.internal.manifest backup.internal.metrics backup.internal.repository \
-                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.task cluster.internal http \
-                http.internal openapi ops.admin ops.cluster ops.health ops.scrape schema secrets task
+                backup.internal.http backup.internal.jobs backup.internal.manifest backup.internal.metrics backup.internal.replacement \
+                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.task \
+                cluster.internal http http.internal openapi ops.admin ops.cluster ops.health ops.scrape schema secrets task
             library: backup netty
             log: accesslog backup backup.directory backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
                 backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.restore backup.internal.schedule backup.internal.task backup.internal.verify \
-                backup.store.s3 cluster.internal concurrent file.internal health.internal metrics metrics.internal netty \
-                netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster ops.health ops.scrape secrets \
-                settings
+                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.schedule backup.internal.task \
+                backup.internal.verify backup.store.s3 cluster.internal concurrent file.internal health.internal metrics metrics.internal \
+                netty netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster ops.health ops.scrape \
+                secrets settings
             metrics: backup backup.internal.metrics backup.internal.schedule metrics.internal netty ops ops.admin ops.cluster ops.health \
                 ops.scrape
             metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape

@@ -1,0 +1,83 @@
+package dev.outrigger.backup.internal.http;
+
+import dev.outrigger.backup.internal.replacement.Replacement;
+import dev.outrigger.backup.internal.replacement.ReplacementNote;
+import dev.outrigger.http.Method;
+import dev.outrigger.http.Operation;
+import dev.outrigger.http.Response;
+import dev.outrigger.http.Route;
+import dev.outrigger.json.JsonSchema;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.ops.SidecarContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Serves {@code /replacement} below the prefix of the admin API: the note of a node that has started with a new state directory.
+ *
+ * <pre>
+ *   GET    …/replacement    {"replacement":{"message":"…","backups":[…],…}|null,"state":{…}|null}
+ *   DELETE …/replacement    204: the note has ended, and rules may delete the older backups
+ * </pre>
+ */
+public final class ReplacementRoutes {
+
+    static final JsonSchema NOTE = JsonSchema.object()
+            .field("message", JsonSchema.string())
+            .field("since", JsonSchema.time())
+            .field(
+                    "backups",
+                    JsonSchema.listOf(JsonSchema.object()
+                            .field("writer", JsonSchema.string().nullable())
+                            .field("backup_id", JsonSchema.string())
+                            .field("location", JsonSchema.string())
+                            .field("timestamp", JsonSchema.time())
+                            .field("size_bytes", JsonSchema.integer())
+                            .field("tables", JsonSchema.listOf(JsonSchema.string()))))
+            .field("more_writers", JsonSchema.integer())
+            .field("unreadable", JsonSchema.integer());
+
+    private static final Operation GET = Operation.of(BackupRoutes.TAG)
+            .responses(
+                    200,
+                    "The note, or null. The field state is for the other members of a cluster.",
+                    Response.JSON,
+                    JsonSchema.object().field("replacement", NOTE.nullable()).field("state", JsonSchema.any()));
+
+    private static final Operation DELETE = Operation.of(BackupRoutes.TAG)
+            .responses(
+                    204, "The note has ended, and retention rules may delete the older backups of this node's writer.")
+            .error(502, BackupRoutes.STORE_REFUSES)
+            .error(503, BackupRoutes.NO_STORE);
+
+    private ReplacementRoutes() {}
+
+    public static List<Route> of(
+            Replacement replacement, Supplier<Optional<ReplacementNote>> note, SidecarContext sidecar) {
+        String path = sidecar.adminPrefix() + "/replacement";
+        return List.of(
+                Route.get(path)
+                        .summary("The older backups that a node with a new state directory may need")
+                        .describedBy(GET)
+                        .handledBy(request -> {
+                            request.notes().periodic(); // The members of a cluster ask each other.
+                            return Response.json(
+                                    200,
+                                    JsonWriter.object(json -> json.optionalObject(
+                                                    "replacement", note.get(), (fields, found) -> found.write(fields))
+                                            .optionalObject(
+                                                    "state",
+                                                    replacement.state(),
+                                                    (fields, state) -> state.write(fields))));
+                        }),
+                Route.writing(Method.DELETE, path)
+                        .summary("Dismisses the note about older backups, so that retention rules may delete them")
+                        .describedBy(DELETE)
+                        .handledBy(ErrorMapping.wrap(request -> {
+                            request.notes().operation("dismiss the note about older backups");
+                            replacement.dismiss();
+                            return Response.empty(204);
+                        })));
+    }
+}

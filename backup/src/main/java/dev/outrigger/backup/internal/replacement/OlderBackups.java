@@ -1,0 +1,116 @@
+package dev.outrigger.backup.internal.replacement;
+
+import dev.outrigger.backup.internal.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.catalog.BackupEntry;
+import dev.outrigger.backup.internal.catalog.BackupPage;
+import dev.outrigger.backup.internal.catalog.EntryStatus;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.store.Location;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The backups at one location that a replacement may need.
+ *
+ * @param backups the last good one of each hold, and of each other writer that has made backups before the state directory was created.
+ *     If that backup has only some tables, also the last that has the others
+ * @param unreadable the number of backups whose manifest is damaged, or signed with another key
+ * @param complete whether the store has returned all manifests
+ */
+record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete) {
+
+    private static final Comparator<BackupEntry> BETTER = Comparator.comparing(
+                    (BackupEntry backup) -> backup.status() == EntryStatus.COMPLETED)
+            .thenComparingLong(
+                    backup -> backup.origin().map(BackupOrigin::sequence).orElse(0L))
+            .thenComparing(ReplacementNote::time);
+
+    /** A rule makes backups of all tables. Otherwise the number of tables tells which backup has all. */
+    private static final Comparator<BackupEntry> WIDER = Comparator.comparingInt((BackupEntry backup) ->
+                    backup.origin().flatMap(BackupOrigin::rule).isPresent()
+                            ? Integer.MAX_VALUE
+                            : backup.tables().size())
+            .thenComparing(BETTER);
+
+    /** The backups of which only the best is named. */
+    private record Series(Optional<WriterName> writer, Optional<Long> hold) {}
+
+    /**
+     * Reads all pages of the list, and keeps at most two backups of each writer.
+     *
+     * @param holds of the own writer
+     */
+    static OlderBackups find(
+            ReplacementSearch.Catalog catalog,
+            Location location,
+            BackupContext context,
+            Instant since,
+            NavigableSet<Long> holds)
+            throws IOException, RejectedRequestException {
+        Map<Series, BackupEntry> best = new HashMap<>();
+        Map<Series, BackupEntry> widest = new HashMap<>();
+        Set<Series> older = new HashSet<>();
+        int unreadable = 0;
+        boolean complete = true;
+        Optional<String> cursor = Optional.empty();
+        do {
+            BackupPage page = catalog.list(location, BackupCatalog.MAX_LIMIT, cursor);
+            for (BackupEntry backup : page.backups()) {
+                unreadable +=
+                        backup.status() == EntryStatus.CORRUPT && backup.error().isEmpty() ? 1 : 0;
+                if (!isRestorable(backup, context)) {
+                    continue;
+                }
+                Optional<BackupOrigin> own =
+                        backup.origin().filter(origin -> origin.writer().equals(context.writer()));
+                Series series =
+                        new Series(ReplacementNote.writer(backup), own.map(origin -> holds.ceiling(origin.sequence())));
+                // Where the location cannot be written, the own backups have no hold.
+                boolean isOlder = series.hold().isPresent()
+                        || (ReplacementNote.time(backup).isBefore(since) && (own.isEmpty() || holds.isEmpty()));
+                if (isOlder) {
+                    older.add(series);
+                }
+                if (isOlder || own.isEmpty()) {
+                    best.merge(series, backup, BinaryOperator.maxBy(BETTER));
+                    widest.merge(series, backup, BinaryOperator.maxBy(WIDER));
+                }
+            }
+            complete &= page.complete();
+            cursor = page.next();
+        } while (cursor.isPresent());
+        best.keySet().retainAll(older);
+        widest.entrySet()
+                .removeIf(wide -> !best.containsKey(wide.getKey())
+                        || Set.copyOf(best.get(wide.getKey()).tables())
+                                .containsAll(wide.getValue().tables()));
+        return new OlderBackups(
+                Stream.concat(best.values().stream(), widest.values().stream()).toList(), unreadable, complete);
+    }
+
+    private static boolean isRestorable(BackupEntry backup, BackupContext context) {
+        return (backup.status() == EntryStatus.COMPLETED || backup.status() == EntryStatus.PARTIAL)
+                && backup.product()
+                        .map(Product::name)
+                        .equals(Optional.of(context.product().name()));
+    }
+
+    /** Tells whether there certainly are none. */
+    boolean isNone() {
+        return complete && backups.isEmpty() && unreadable == 0;
+    }
+}

@@ -1,0 +1,279 @@
+package dev.outrigger.backup.internal.replacement;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.HoldName;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.retention.Holds;
+import dev.outrigger.backup.internal.retention.WriterBackups;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Places and releases the {@linkplain HoldName holds} of a node that has started with a new state directory, and decides when its note ends.
+ *
+ * <pre>
+ *   new state directory ──► hold, before the first backup at a location ──► older backup restored ──► next backup: the hold expires
+ *                                                                      └─► note dismissed: the hold is released
+ * </pre>
+ *
+ * <p>A hold is at the location, so it also binds the other members, and outlasts the next loss of the disk. Safe for use by many threads. No
+ * lock is held while a store is asked.
+ */
+public final class Replacement {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final ReplacementFile file;
+    private final BackupContext context;
+    private final WriterName writer;
+    private final Set<Location> locations;
+    private final Repositories repositories;
+    private final OtherMembers members;
+
+    /** @param locations the roots, and those of the policies */
+    public Replacement(
+            ReplacementFile file,
+            BackupContext context,
+            Set<Location> locations,
+            Repositories repositories,
+            OtherMembers members) {
+        this.file = file;
+        this.context = context;
+        this.writer = context.writer();
+        this.locations = locations;
+        this.repositories = repositories;
+        this.members = members;
+    }
+
+    /** Returns empty if the node was upgraded, or the note has ended. Does not block. */
+    public Optional<ReplacementState> state() {
+        return file.state();
+    }
+
+    Set<Location> locations() {
+        return locations;
+    }
+
+    /**
+     * Called before each attempt at a backup.
+     *
+     * @throws IOException if the older backups have no hold yet; no backup must begin then
+     */
+    public void beforeBackup(BackupRepository repository) throws IOException {
+        if (locations.contains(repository.location())) {
+            hold(repository);
+        }
+        file.update(ReplacementState::withBackup);
+    }
+
+    /** Called before a rule is applied. The node may have made backups at the location before that had a policy. */
+    public void beforeRule(BackupRepository repository) throws IOException {
+        if (state().filter(ReplacementState::backedUp).isPresent()) {
+            hold(repository);
+        }
+    }
+
+    /** Returns the sequence numbers of the holds at a location that have not expired. */
+    NavigableSet<Long> activeHolds(BackupRepository repository) throws IOException {
+        Holds holds = Holds.read(repository, writer);
+        try {
+            return holds.mayHaveExpired()
+                    ? new WriterBackups(context, repository, writer)
+                            .read().stream()
+                                    .flatMap(backup -> backup.hold().stream())
+                                    .collect(Collectors.toCollection(TreeSet::new))
+                    : holds.sequences();
+        } catch (BadManifestException e) {
+            return holds.sequences();
+        }
+    }
+
+    /** Places the hold at a location, once. */
+    void hold(BackupRepository repository) throws IOException {
+        Location location = repository.location();
+        if (needsHold(location).isEmpty()) {
+            return;
+        }
+        List<IndexEntry> entries = repository.index().entries(writer);
+        if (!entries.isEmpty()) {
+            // After the index was read: if nobody has placed the hold by now, none of these entries is that of a new
+            // backup.
+            askMembers();
+            Optional<ReplacementState> state = needsHold(location);
+            Optional<IndexEntry> last =
+                    state.isPresent() ? lastOlder(entries, state.get(), repository) : Optional.empty();
+            if (last.isPresent()) {
+                Holds.add(repository, writer, last.get().sequence());
+            }
+        }
+        file.update(state -> state.withHeld(location));
+    }
+
+    private Optional<ReplacementState> needsHold(Location location) {
+        return state().filter(state -> !state.held().contains(location));
+    }
+
+    /** A location that is added later can have copies of this node's own backups. Only their times tell them from older ones. */
+    private static Optional<IndexEntry> lastOlder(
+            List<IndexEntry> entries, ReplacementState state, BackupRepository repository) throws IOException {
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            if (!state.backedUp() || mayBeOlder(entries.get(i).id(), state.since(), repository)) {
+                return Optional.of(entries.get(i));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean mayBeOlder(BackupId id, Instant since, BackupRepository repository) throws IOException {
+        try {
+            return repository
+                    .manifests()
+                    .backup(id)
+                    .filter(backup -> backup.timestamp().isBefore(since))
+                    .isPresent();
+        } catch (BadManifestException e) {
+            return true;
+        }
+    }
+
+    /**
+     * Takes over what the other members know.
+     *
+     * @return false if none has answered
+     */
+    boolean askMembers() throws IOException {
+        OtherMembers.Answers answers = members.ask();
+        if (answers.established()) {
+            file.end();
+        }
+        file.update(own -> answers.states().stream().reduce(own, ReplacementState::merge));
+        return !answers.unknown();
+    }
+
+    /** Records that a location has no older backup. */
+    void clear(Location location) throws IOException {
+        file.update(state -> state.withClear(location));
+    }
+
+    /** Called when a restore has brought back tables. If the location fails, a later {@link #endIfRestored} ends the note. */
+    public void restored(String location, BackupId backup, List<TableName> tables) {
+        try {
+            file.update(state -> state.withRestored(
+                    new ReplacementState.Restored(Location.parse(location), backup, Set.copyOf(tables))));
+            endIfRestored();
+        } catch (IOException | RejectedRequestException e) {
+            LOG.warn(
+                    "Backup {} is restored, but older backups may keep their hold. DELETE /replacement releases it",
+                    backup,
+                    e);
+        }
+    }
+
+    /**
+     * Ends the note if all tables of an older backup are back. Neither a look at one table nor the restore of a new, empty backup must release
+     * the backup that has the data.
+     */
+    void endIfRestored() throws IOException, RejectedRequestException {
+        Optional<ReplacementState> state = state();
+        Optional<ReplacementState.Restored> last = state.flatMap(ReplacementState::restored);
+        if (last.isEmpty()) {
+            return;
+        }
+        ReplacementState.Restored restored = last.get();
+        try (BackupRepository repository = repositories.open(restored.location())) {
+            Optional<Manifest> backup = repository
+                    .manifests()
+                    .backup(restored.backup())
+                    .filter(found -> found.completedTables().stream()
+                            .allMatch(table -> restored.tables().contains(table.name())));
+            if (backup.isEmpty()) {
+                return;
+            }
+            Optional<Long> own = backup.get()
+                    .origin()
+                    .filter(origin -> origin.writer().equals(writer))
+                    .map(BackupOrigin::sequence);
+            if (own.isPresent()
+                    && Holds.read(repository, writer).sequences().ceiling(own.get()) == null
+                    && !backup.get().timestamp().isBefore(state.orElseThrow().since())) {
+                return;
+            }
+            // An earlier hold stays: after two losses, the restored backup may be an empty one from between them.
+            recordRestore(repository, own.orElse(0L), restored.tables());
+        } catch (BadManifestException e) {
+            LOG.debug("The manifest of the restored backup {} cannot be read any more", restored.backup(), e);
+            return;
+        }
+        file.end();
+        atEach(
+                locations.stream()
+                        .filter(other -> !other.equals(restored.location()))
+                        .toList(),
+                repository -> recordRestore(repository, 0, restored.tables()));
+    }
+
+    /** Lets the holds from a sequence number on expire with the next backup of their tables. */
+    private void recordRestore(BackupRepository repository, long from, Set<TableName> restored) throws IOException {
+        Holds holds = Holds.read(repository, writer);
+        if (holds.sequences().isEmpty()) {
+            return;
+        }
+        try {
+            holds.restored(from, restored, new WriterBackups(context, repository, writer).read());
+        } catch (BadManifestException e) {
+            LOG.debug("The holds at {} stay, since a manifest cannot be read", repository.location(), e);
+        }
+    }
+
+    /**
+     * Releases all holds of this node's writer, and ends the note.
+     *
+     * @throws IOException if a location fails; the holds at the others are released, and the note ends all the same
+     */
+    public void dismiss() throws IOException {
+        file.end();
+        atEach(locations, repository -> Holds.read(repository, writer).release());
+    }
+
+    @FunctionalInterface
+    private interface Action {
+
+        void run(BackupRepository repository) throws IOException;
+    }
+
+    /** One location that fails does not keep the action from the others. */
+    private void atEach(Collection<Location> all, Action action) throws IOException {
+        List<IOException> failures = new ArrayList<>();
+        for (Location location : all) {
+            try (BackupRepository repository = repositories.open(location)) {
+                action.run(repository);
+            } catch (IOException e) {
+                failures.add(e);
+            } catch (RejectedRequestException e) {
+                failures.add(new IOException(e.getMessage(), e));
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.outrigger.backup.internal.replacement;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.json.JsonFormatException;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Stores the {@link ReplacementState} in the state directory. The file is missing if an earlier version has created the directory, and after
+ * the note has ended. Safe for use by many threads.
+ */
+public final class ReplacementFile {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+    private static final String NAME = "replacement.json";
+    private static final int MAX_BYTES = 16 * 1024 * 1024;
+
+    private final Path file;
+
+    /** Changed only under the lock of this object. */
+    private volatile Optional<ReplacementState> state;
+
+    private ReplacementFile(Path file, Optional<ReplacementState> state) {
+        this.file = file;
+        this.state = state;
+    }
+
+    /** Begins the state in a new directory. If that is full, the next change writes the file. */
+    public static ReplacementFile create(Path directory, Instant now) {
+        ReplacementState state = ReplacementState.of(now.truncatedTo(ChronoUnit.MILLIS));
+        ReplacementFile created = new ReplacementFile(directory.resolve(NAME), Optional.of(state));
+        try {
+            DurableFile.createDirectories(directory);
+            created.write(state);
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} cannot be written. After a restart this node may not look for backups that it needs",
+                    created.file,
+                    e);
+        }
+        return created;
+    }
+
+    /** Reads the state of a directory that was in use before. A file that cannot be read costs the note, but no hold. */
+    public static ReplacementFile open(Path directory) {
+        Path file = directory.resolve(NAME);
+        try {
+            return new ReplacementFile(
+                    file, Optional.of(ReplacementState.read(JsonReader.object(Files.readAllBytes(file), MAX_BYTES))));
+        } catch (NoSuchFileException e) {
+            return new ReplacementFile(file, Optional.empty());
+        } catch (IOException | JsonFormatException e) {
+            LOG.warn(
+                    "{} cannot be read, so this node does not look for backups that it needs. Delete it if it needs none",
+                    file,
+                    e);
+            return new ReplacementFile(file, Optional.empty());
+        }
+    }
+
+    Optional<ReplacementState> state() {
+        return state;
+    }
+
+    /** Changes the state, unless it has ended. */
+    synchronized void update(UnaryOperator<ReplacementState> change) throws IOException {
+        Optional<ReplacementState> changed = state.map(change);
+        if (!changed.equals(state)) {
+            write(changed.orElseThrow());
+            state = changed;
+        }
+    }
+
+    private void write(ReplacementState content) throws IOException {
+        DurableFile.write(file, JsonWriter.object(content::write));
+        DurableFile.forceDirectory(requireNonNull(file.toAbsolutePath().getParent()));
+    }
+
+    synchronized void end() throws IOException {
+        if (state.isPresent()) {
+            Files.deleteIfExists(file);
+            state = Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package dev.outrigger.backup.internal.replacement;
+
+import dev.outrigger.backup.internal.catalog.BackupEntry;
+import dev.outrigger.backup.internal.catalog.EntryStatus;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.json.JsonWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+
+/**
+ * Tells an operator which backups a replacement may need. Immutable.
+ *
+ * @param since when the state directory was created
+ * @param backups the last good older backup of some writers, the largest first, since those of an earlier replacement are empty
+ * @param moreWriters how many writers are left out
+ * @param unreadable the number of backups whose manifest this node cannot read
+ */
+public record ReplacementNote(Instant since, List<BackupEntry> backups, long moreWriters, int unreadable) {
+
+    private static final int MAX_BACKUPS = 5;
+
+    /** Returns empty if nothing was found. */
+    static Optional<ReplacementNote> of(Instant since, WriterName own, List<OlderBackups> found) {
+        // A writer that has made a backup since then is probably alive.
+        Comparator<BackupEntry> likely = Comparator.comparing(
+                        (BackupEntry backup) -> !writer(backup).equals(Optional.of(own)))
+                .thenComparing(backup ->
+                        !writer(backup).equals(Optional.of(own)) && time(backup).isAfter(since));
+        List<BackupEntry> all =
+                found.stream().flatMap(location -> location.backups().stream()).toList();
+        List<BackupEntry> shown = all.stream()
+                .sorted(likely.thenComparing(ReplacementNote::time, Comparator.reverseOrder()))
+                .limit(MAX_BACKUPS)
+                .sorted(likely.thenComparingLong(backup -> -backup.sizeBytes().orElse(0)))
+                .toList();
+        int unreadable = found.stream().mapToInt(OlderBackups::unreadable).sum();
+        long more = writers(all) - writers(shown);
+        return all.isEmpty() && unreadable == 0
+                ? Optional.empty()
+                : Optional.of(new ReplacementNote(since, shown, more, unreadable));
+    }
+
+    private static long writers(List<BackupEntry> backups) {
+        return backups.stream().map(ReplacementNote::writer).distinct().count();
+    }
+
+    static Optional<WriterName> writer(BackupEntry backup) {
+        return backup.origin().map(BackupOrigin::writer);
+    }
+
+    static Instant time(BackupEntry backup) {
+        return backup.timestamp().orElseThrow();
+    }
+
+    /** Returns the note as whole sentences. */
+    public String message() {
+        StringJoiner text = new StringJoiner(" ");
+        Map<String, List<BackupEntry>> byWriter = backups.stream()
+                .collect(Collectors.groupingBy(
+                        backup -> writer(backup).map(WriterName::value).orElse("a node of the first release"),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        byWriter.forEach((writer, own) -> text.add("If this node replaces " + writer + ", restore its backup "
+                + own.stream().map(ReplacementNote::describe).collect(Collectors.joining(" or ")) + "."));
+        if (moreWriters > 0) {
+            text.add("The list of backups has those of more writers: " + moreWriters + ".");
+        }
+        if (unreadable > 0) {
+            text.add("Backups that this node cannot read: " + unreadable
+                    + ". If it replaces their writer, give it the signing key of that writer.");
+        }
+        return text.add("This node has started with a new state directory at " + seconds(since)
+                        + ", so its own backups since then may be empty.")
+                .toString();
+    }
+
+    private static String describe(BackupEntry backup) {
+        return backup.id().clientId() + " (" + (backup.status() == EntryStatus.PARTIAL ? "partial, " : "") + "made "
+                + seconds(time(backup)) + ", " + backup.tables().size()
+                + (backup.tables().size() == 1 ? " table, " : " tables, ")
+                + String.format(Locale.ROOT, "%,d", backup.sizeBytes().orElse(0)) + " bytes, at " + backup.location()
+                + ")";
+    }
+
+    private static Instant seconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** Writes the fields of the note. */
+    public void write(JsonWriter json) {
+        json.field("message", message())
+                .field("since", since)
+                .objects(
+                        "backups",
+                        backups,
+                        (fields, backup) -> fields.field(
+                                        "writer",
+                                        writer(backup).map(WriterName::value).orElse(null))
+                                .field("backup_id", backup.id().clientId())
+                                .field("location", backup.location())
+                                .field("timestamp", time(backup))
+                                .field("size_bytes", backup.sizeBytes().orElse(0))
+                                .strings(
+                                        "tables",
+                                        backup.tables().stream()
+                                                .map(TableName::value)
+                                                .toList()))
+                .field("more_writers", moreWriters)
+                .field("unreadable", unreadable);
+    }
+}

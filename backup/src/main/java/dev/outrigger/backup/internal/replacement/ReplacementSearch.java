@@ -1,0 +1,197 @@
+package dev.outrigger.backup.internal.replacement;
+
+import dev.outrigger.backup.internal.catalog.BackupPage;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+
+/**
+ * Looks for the backups that a replacement may need, and keeps its note up to date. A location is searched on a thread of its own, which ends
+ * with the search, so one that hangs delays no other. Safe for use by many threads; only {@link #close} blocks.
+ */
+public final class ReplacementSearch {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** How often the other members are asked while there is a note, and the first delay after a failure. */
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    /** How often a location is listed again while there is a note, since its backups can be deleted or found damaged. */
+    private static final Duration REFRESH = Duration.ofMinutes(1);
+
+    /** A large location is listed less often: the pause is so many times as long as the listing. */
+    private static final int PAUSE_FACTOR = 100;
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Replacement replacement;
+    private final BackupContext context;
+    private final Repositories repositories;
+    private final Catalog catalog;
+    private final List<Search> searches;
+    private final AtomicBoolean logged = new AtomicBoolean();
+
+    /** Guarded by this. */
+    private boolean closed;
+
+    /** Lists a page of the backups at a location. */
+    @FunctionalInterface
+    public interface Catalog {
+
+        BackupPage list(Location location, int limit, Optional<String> cursor)
+                throws IOException, RejectedRequestException;
+    }
+
+    /**
+     * Starts nothing.
+     *
+     * @param onlyRead tells where the node writes no backups
+     */
+    public ReplacementSearch(
+            Replacement replacement,
+            BackupContext context,
+            Repositories repositories,
+            Catalog catalog,
+            Predicate<Location> onlyRead) {
+        this.replacement = replacement;
+        this.context = context;
+        this.repositories = repositories;
+        this.catalog = catalog;
+        this.searches = replacement.locations().stream()
+                .map(location -> new Search(location, onlyRead.test(location)))
+                .toList();
+    }
+
+    /** Returns the note as far as the locations were searched. */
+    public Optional<ReplacementNote> note() {
+        return replacement
+                .state()
+                .flatMap(state -> ReplacementNote.of(
+                        state.since(),
+                        context.writer(),
+                        searches.stream()
+                                .filter(search -> !state.clear().contains(search.location))
+                                .flatMap(search -> search.found.stream())
+                                .toList()));
+    }
+
+    /** Starts the searches that are due. */
+    public synchronized void startIfDue() {
+        for (Search search : searches) {
+            if (!closed
+                    && search.state().isPresent()
+                    && search.thread.filter(Thread::isAlive).isEmpty()
+                    && now() - search.nextRun >= 0) {
+                Thread thread = new Thread(search, "outrigger-backup-search");
+                thread.setDaemon(true);
+                search.thread = Optional.of(thread);
+                thread.start();
+            }
+        }
+    }
+
+    private long now() {
+        return context.ticker().nanoTime();
+    }
+
+    /**
+     * Ends the searches.
+     *
+     * @param closeStores ends requests that hang
+     */
+    public void close(Runnable closeStores) {
+        List<Thread> threads;
+        synchronized (this) {
+            closed = true;
+            threads =
+                    searches.stream().flatMap(search -> search.thread.stream()).toList();
+        }
+        threads.forEach(Thread::interrupt);
+        closeStores.run();
+        Interrupts.join(threads, CLOSE_TIMEOUT);
+    }
+
+    /** The search at one location. Run by one thread at a time. */
+    private final class Search implements Runnable {
+
+        private final Location location;
+        private final boolean onlyRead;
+
+        /** Guarded by the enclosing object. */
+        private Optional<Thread> thread = Optional.empty();
+
+        private volatile Optional<OlderBackups> found = Optional.empty();
+        private volatile long nextRun = now();
+        private long nextListing = nextRun;
+        private long backoff = POLL.toNanos();
+
+        private Search(Location location, boolean onlyRead) {
+            this.location = location;
+            this.onlyRead = onlyRead;
+        }
+
+        /** Returns empty if there is nothing to search for. */
+        private Optional<ReplacementState> state() {
+            return replacement.state().filter(state -> !state.clear().contains(location));
+        }
+
+        @Override
+        public void run() {
+            try {
+                if (replacement.askMembers() && state().isPresent() && now() - nextListing >= 0) {
+                    long begin = now();
+                    list();
+                    nextListing = now() + Math.max(REFRESH.toNanos(), PAUSE_FACTOR * (now() - begin));
+                }
+                backoff = POLL.toNanos();
+            } catch (IOException | RejectedRequestException | RuntimeException | OutOfMemoryError e) {
+                // The check of the locations tells operators why.
+                LOG.debug("The search for older backups at {} has failed", location, e);
+                backoff = Math.min(2 * backoff, REFRESH.toNanos());
+            }
+            nextRun = now() + backoff;
+        }
+
+        private void list() throws IOException, RejectedRequestException {
+            replacement.endIfRestored();
+            NavigableSet<Long> holds;
+            try (BackupRepository repository = repositories.open(location)) {
+                tryToHold(repository);
+                holds = replacement.activeHolds(repository);
+            }
+            Optional<ReplacementState> state = state();
+            if (state.isEmpty()) {
+                return;
+            }
+            OlderBackups older =
+                    OlderBackups.find(catalog, location, context, state.get().since(), holds);
+            found = Optional.of(older);
+            if (older.isNone() && (onlyRead || state.get().held().contains(location))) {
+                replacement.clear(location);
+            }
+            note().filter(any -> !logged.getAndSet(true)).ifPresent(note -> LOG.info("{}", note.message()));
+        }
+
+        /** A node that may only read needs the note too. No backup begins without the hold. */
+        private void tryToHold(BackupRepository repository) {
+            try {
+                if (!onlyRead) {
+                    replacement.hold(repository);
+                }
+            } catch (IOException e) {
+                LOG.debug("The older backups at {} have no hold yet", location, e);
+            }
+        }
+    }
+}

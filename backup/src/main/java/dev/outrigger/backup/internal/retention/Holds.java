@@ -1,0 +1,114 @@
+package dev.outrigger.backup.internal.retention;
+
+import dev.outrigger.backup.internal.names.HoldName;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The {@linkplain HoldName holds} of a writer at a location, as they were when they were read. Immutable.
+ *
+ * <p>A restore does not remove a hold, since the newer backups are still empty. The hold expires when backups that were begun after the
+ * restore have all its tables.
+ */
+public final class Holds {
+
+    private final BackupRepository repository;
+    private final WriterName writer;
+    private final List<HoldName> names;
+
+    private Holds(BackupRepository repository, WriterName writer, List<HoldName> names) {
+        this.repository = repository;
+        this.writer = writer;
+        this.names = names;
+    }
+
+    public static Holds read(BackupRepository repository, WriterName writer) throws IOException {
+        return new Holds(repository, writer, repository.records().list(HoldName.class, HoldName.prefix(writer)));
+    }
+
+    /** Adds a hold on the backups up to a sequence number. A repeated call has no further effect. */
+    public static void add(BackupRepository repository, WriterName writer, long sequence) throws IOException {
+        repository.records().write(new HoldName(writer.encoded(), sequence, Optional.empty()), new byte[0]);
+    }
+
+    /** Returns the sequence numbers of all holds, of which some may have expired. */
+    public NavigableSet<Long> sequences() {
+        return sequences(names);
+    }
+
+    private static NavigableSet<Long> sequences(List<HoldName> holds) {
+        return holds.stream().map(HoldName::sequence).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Tells whether the tables of a hold were restored, so that it may have expired. */
+    public boolean mayHaveExpired() {
+        return names.stream().anyMatch(hold -> hold.restored().isPresent());
+    }
+
+    /** Returns all backups of the writer with their holds. */
+    List<WriterBackup> applyTo(List<WriterBackup> backups) {
+        NavigableSet<Long> active = sequences(
+                names.stream().filter(hold -> !hasExpired(hold, backups)).toList());
+        return backups.stream()
+                .map(backup -> backup.withHold(Optional.ofNullable(active.ceiling(backup.sequence()))))
+                .toList();
+    }
+
+    private boolean hasExpired(HoldName hold, List<WriterBackup> backups) {
+        if (hold.restored().isEmpty()) {
+            return false;
+        }
+        long restored = hold.restored().get();
+        // After the next hold, backups may be empty again.
+        long end = Optional.ofNullable(sequences().ceiling(Math.max(restored, hold.sequence() + 1)))
+                .orElse(Long.MAX_VALUE);
+        Set<TableName> copied = new HashSet<>();
+        backups.stream()
+                .filter(backup -> backup.sequence() > restored && backup.sequence() <= end && !backup.isDamaged())
+                .forEach(backup -> copied.addAll(backup.tables()));
+        return !copied.isEmpty() && isCovered(hold, backups, copied);
+    }
+
+    private boolean isCovered(HoldName hold, List<WriterBackup> backups, Set<TableName> tables) {
+        long before = Optional.ofNullable(sequences().lower(hold.sequence())).orElse(0L);
+        return backups.stream()
+                .filter(backup -> backup.sequence() > before && backup.sequence() <= hold.sequence())
+                .allMatch(backup -> tables.containsAll(backup.tables()));
+    }
+
+    void removeExpired(List<WriterBackup> backups) throws IOException {
+        repository
+                .records()
+                .remove(names.stream().filter(hold -> hasExpired(hold, backups)).toList());
+    }
+
+    /**
+     * Records a restore in the holds from a sequence number on, unless their backups have a table that was not restored.
+     *
+     * @param backups all backups of the writer
+     */
+    public void restored(long from, Set<TableName> tables, List<WriterBackup> backups) throws IOException {
+        long last = repository.index().next(writer) - 1;
+        for (HoldName hold : names) {
+            HoldName restored = new HoldName(hold.writer(), hold.sequence(), Optional.of(last));
+            if (hold.sequence() >= from && !hold.equals(restored) && isCovered(hold, backups, tables)) {
+                repository.records().write(restored, new byte[0]);
+                repository.records().remove(List.of(hold));
+            }
+        }
+    }
+
+    /** Removes all holds. */
+    public void release() throws IOException {
+        repository.records().remove(names);
+    }
+}

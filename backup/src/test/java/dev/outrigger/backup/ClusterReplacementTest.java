@@ -1,0 +1,124 @@
+package dev.outrigger.backup;
+
+import static dev.outrigger.backup.TestNode.TEST_LOCATION;
+import static dev.outrigger.backup.TestNode.backupRequest;
+import static dev.outrigger.backup.TestNode.jobIdOf;
+import static dev.outrigger.backup.TestNode.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.http.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cluster is a replacement only if all its members are new. */
+class ClusterReplacementTest {
+
+    @TempDir
+    Path directory;
+
+    private TestCluster cluster;
+
+    @BeforeEach
+    void makeABackupWithData() throws Exception {
+        cluster = new TestCluster(
+                directory,
+                builder -> builder.policy(BackupPolicy.at(TEST_LOCATION).keepLast(1)));
+        backUp("n1", "real");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        cluster.close();
+    }
+
+    private void loseTheDisks(String... names) throws Exception {
+        for (String name : names) {
+            cluster.node(name).close();
+            TestFiles.remove(directory.resolve(name + "-ops"));
+        }
+        cluster.clock.advance(Duration.ofSeconds(1));
+        for (String name : names) {
+            cluster.node(name).start();
+        }
+    }
+
+    private void backUp(String member, String id) {
+        cluster.clock.advance(Duration.ofSeconds(1));
+        assertThat(cluster.node(member).post("/backup", backupRequest(id, "\"rule\":\"default\"")))
+                .startsWith("200 ");
+    }
+
+    private List<String> idsAfterTheRuleOf(String member) {
+        TestCluster.Node node = cluster.node(member);
+        node.await(jobIdOf(node.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}")), "completed");
+        Awaitility.await()
+                .until(() -> cluster.nodes.values().stream()
+                        .flatMap(each -> each.jobs("gc").stream())
+                        .allMatch(job -> job.optionalString("finished_at").isPresent()));
+        return json(node.get("/backups?location=" + TEST_LOCATION)).objects("backups").stream()
+                .map(backup -> backup.string("backup_id"))
+                .toList();
+    }
+
+    private void awaitAnswer(String part, String... members) {
+        Awaitility.await().pollInterval(Duration.ofMillis(10)).untilAsserted(() -> {
+            cluster.clock.advance(Duration.ofSeconds(2));
+            for (String member : members) {
+                cluster.node(member).sidecar.checks.get("backup-state").check();
+                assertThat(cluster.node(member).get("/replacement")).contains(part);
+            }
+        });
+    }
+
+    @Test
+    void allMembersOfANewClusterKeepAndNameTheSameBackupUntilOneRestoresIt() throws Exception {
+        loseTheDisks("n1", "n2", "n3");
+        backUp("n1", "empty-1");
+        backUp("n2", "empty-2");
+        loseTheDisks("n3");
+        backUp("n3", "empty-3");
+        assertThat(idsAfterTheRuleOf("n2")).containsExactly("empty-3", "real");
+        awaitAnswer("If this node replaces cluster, restore its backup real (", "n1", "n2", "n3");
+        assertThat(cluster.node("n3").get("/replacement")).doesNotContain("empty-");
+
+        TestCluster.Node n2 = cluster.node("n2");
+        n2.await(jobIdOf(n2.post("/restore", backupRequest("real", "\"restore_mode\":\"overwrite\""))), "completed");
+        awaitAnswer("\"replacement\":null,\"state\":null", "n1", "n2", "n3");
+        backUp("n1", "real-2");
+        assertThat(idsAfterTheRuleOf("n1")).containsExactly("real-2");
+    }
+
+    @Test
+    void oneMemberDismissesTheNoteForAll() throws Exception {
+        loseTheDisks("n1", "n2", "n3");
+        awaitAnswer("restore its backup real (", "n1", "n2", "n3");
+        assertThat(TestNode.responseText(cluster.node("n1").send(Method.DELETE, "/replacement", "")))
+                .startsWith("204");
+        awaitAnswer("\"replacement\":null,\"state\":null", "n2", "n3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatJoinsHasNoNoteAndPlacesNoHold(boolean upgraded) throws Exception {
+        if (upgraded) {
+            cluster.node("n2").close();
+            Files.delete(directory.resolve("n2-ops/replacement.json"));
+            cluster.node("n2").start();
+        }
+        loseTheDisks("n3");
+        backUp("n3", "next");
+        assertThat(idsAfterTheRuleOf("n3")).containsExactly("next");
+        awaitAnswer(upgraded ? "\"state\":null" : "\"clear\":[\"s3://bucket\",\"" + TEST_LOCATION, "n3");
+        assertThat(cluster.node("n3").get("/replacement")).contains("\"replacement\":null");
+    }
+}
