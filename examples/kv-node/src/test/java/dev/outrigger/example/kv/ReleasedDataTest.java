@@ -80,6 +80,9 @@ final class ReleasedDataTest {
         start("--keystore-password-file=" + passwordFile(PASSWORD));
 
         assertKeys(600);
+        assertThat(admin.get("/api/v1/replacement").body())
+                .as("an upgraded node is no replacement")
+                .contains("{\"replacement\":null,\"state\":null}");
         assertThat(admin.get("/api/v1/secrets").body()).contains(GREETING.value(), ACCESS_KEY.value());
         assertThat(jobs)
                 .hasSize(6)
