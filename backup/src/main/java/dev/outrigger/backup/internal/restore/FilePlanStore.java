@@ -3,9 +3,9 @@ package dev.outrigger.backup.internal.restore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.state.DocumentStore;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.file.internal.DocumentStore;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;

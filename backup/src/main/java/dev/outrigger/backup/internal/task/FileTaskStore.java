@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.task;
 
+import dev.outrigger.backup.internal.state.DocumentStore;
 import dev.outrigger.backup.internal.task.TaskStoreException.Reason;
 import dev.outrigger.backup.store.file.DiskErrors;
-import dev.outrigger.file.internal.DocumentStore;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;

@@ -86,6 +86,7 @@ class ArchitectureTest {
             backup.internal.retention: backup backup.internal.catalog backup.internal.cluster backup.internal.deletion backup.internal.jobs \
                 backup.internal.metrics backup.internal.replacement backup.internal.schedule
             backup.internal.schedule: backup backup.internal.cluster backup.internal.http backup.internal.node
+            backup.internal.state: backup.internal.restore backup.internal.task
             backup.internal.task: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.jobs \
                 backup.internal.metrics backup.internal.node backup.internal.schedule
             backup.internal.verify: backup.internal.jobs
@@ -109,7 +110,7 @@ class ArchitectureTest {
             concurrent: backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.schedule \
                 backup.internal.task file.internal health.internal ops.health secrets
             file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
-            file.internal: backup.directory backup.internal.replacement backup.internal.restore backup.internal.task backup.store.file \
+            file.internal: backup.directory backup.internal.replacement backup.internal.restore backup.internal.state backup.store.file \
                 http.auth netty netty.internal.server netty.internal.tls ops.health secrets
             health: backup backup.internal.jobs backup.internal.node backup.internal.schedule cluster cluster.internal health.internal netty \
                 ops ops.admin ops.health
@@ -126,7 +127,7 @@ class ArchitectureTest {
             library: backup netty
             log: accesslog backup backup.directory backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
                 backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.schedule backup.internal.task \
+                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.schedule backup.internal.state backup.internal.task \
                 backup.internal.verify backup.store.s3 cluster.internal concurrent file.internal health.internal metrics metrics.internal \
                 netty netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster ops.health ops.scrape \
                 secrets settings

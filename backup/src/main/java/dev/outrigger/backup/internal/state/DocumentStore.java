@@ -1,5 +1,7 @@
-package dev.outrigger.file.internal;
+package dev.outrigger.backup.internal.state;
 
+import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
