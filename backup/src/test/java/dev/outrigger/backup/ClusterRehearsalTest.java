@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -65,9 +68,34 @@ class ClusterRehearsalTest {
             assertThat(node.jobs("prove-shards")).as(node.name).hasSize(1);
             assertThat(node.isReady()).isTrue();
         }
+        assertThatPartsAreBelowTheirJobs();
         assertThatNothingIsLeft();
         assertThat(cluster.node("n3").get("/backups?location=" + TestCluster.TEST_LOCATION))
                 .contains("\"proven_by\":\"restore\"");
+    }
+
+    private void assertThatPartsAreBelowTheirJobs() {
+        List<JsonObject> main = jobs("n1", "main");
+        assertThat(main).extracting(job -> job.string("type")).containsExactly("prove", "backup");
+        for (JsonObject job : main) {
+            assertThat(job.string("backup_id")).isEqualTo("b1");
+            assertThat(job.objects("parts").stream().map(part -> part.string("id")))
+                    .isNotEmpty()
+                    .containsExactlyElementsOf(jobs("n1", "part").stream()
+                            .filter(part -> part.string("parent_id").equals(job.string("id")))
+                            .map(part -> part.string("id"))
+                            .toList());
+        }
+        assertThat(jobs("n2", "main")).isEmpty();
+        assertThat(jobs("n2", "background"))
+                .extracting(job -> job.string("type"))
+                .contains("prove-shards", "backup-shards");
+    }
+
+    private List<JsonObject> jobs(String member, String role) {
+        String answer = cluster.node(member).get("/jobs?role=" + role);
+        return JsonReader.object(answer.substring("200 ".length()).getBytes(StandardCharsets.UTF_8))
+                .objects("jobs");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.http.JobTree;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -29,10 +30,10 @@ import java.util.TreeSet;
  */
 public final class ShardTask implements TaskHandler {
 
-    public static final String TYPE = "backup-shards";
+    public static final String TYPE = JobTree.BACKUP_PART;
 
     /** Of a type of its own, so that no backup waits for it. */
-    public static final String REHEARSAL_TYPE = "prove-shards";
+    public static final String REHEARSAL_TYPE = JobTree.REHEARSAL_PART;
 
     private static final Log LOG = Log.of("outrigger.backup");
 

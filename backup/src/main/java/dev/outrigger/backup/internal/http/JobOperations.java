@@ -19,6 +19,13 @@ final class JobOperations {
 
     private static final JsonSchema STATE = JsonSchema.enumOf(TaskState.values(), TaskState::label);
 
+    private static final JsonSchema PART = JsonSchema.object()
+            .field("id", JsonSchema.string())
+            .field("table", JsonSchema.string().nullable())
+            .field("state", STATE)
+            .field("last_error", JsonSchema.string().nullable())
+            .named("JobPart");
+
     private static final JsonSchema JOB = JsonSchema.object()
             .field("id", JsonSchema.string())
             .field("type", JsonSchema.string())
@@ -33,6 +40,13 @@ final class JobOperations {
             .field("updated_at", JsonSchema.time())
             .field("finished_at", JsonSchema.time().nullable())
             .field("result", JsonSchema.object().nullable())
+            .optional("backup_id", JsonSchema.string())
+            .optional("location", JsonSchema.string())
+            .optional("table", JsonSchema.string())
+            .optional("dry_run", JsonSchema.bool())
+            .optional("parent_id", JsonSchema.string())
+            .optional("part_count", JsonSchema.integer())
+            .optional("parts", JsonSchema.listOf(PART))
             .named("Job");
 
     private static final Operation BASE = Operation.of("jobs");
@@ -41,6 +55,10 @@ final class JobOperations {
                     "limit", JsonSchema.integer(1, JobRoutes.MAX_LIMIT), "The maximum number of jobs. Default: 100.")
             .query("cursor", JsonSchema.string(), "The field next of the previous page.")
             .query("state", STATE, "Lists only jobs in this state.")
+            .query(
+                    "role",
+                    JsonSchema.enumOf("main", "part", "background"),
+                    "Lists only main jobs, their parts, or routine and work for other members.")
             .responses(
                     200,
                     "The jobs, newest first. The field next is null on the last page.",

@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * Serves {@code /jobs} below the prefix of the admin API: the background tasks, which clients see as jobs.
  *
  * <pre>
- *   GET  …/jobs                         {"jobs":[…],"next":"…"|null}, the newest first; ?limit, ?cursor, ?state
+ *   GET  …/jobs                         {"jobs":[…],"next":"…"|null}, the newest first; ?limit, ?cursor, ?state, ?role
  *   GET  …/jobs/{id}                    one job
  *   GET  …/jobs/{id}/events             its events: state, progress and log, finally end
  *   POST …/jobs/{id}/cancel             200 and the job, 409 if it has completed or failed
@@ -38,6 +38,7 @@ import java.util.regex.Pattern;
  *
  * <p>A job is {@code {"id","type","state","priority","attempts","max_attempts","waits","progress":{"phase","done_bytes",
  * "total_bytes","done_shards","total_shards","remaining_seconds"},"last_error","created_at","updated_at","finished_at","result"}}.
+ * {@link JobTree} adds what it is about, and its parts.
  */
 public final class JobRoutes {
 
@@ -50,6 +51,8 @@ public final class JobRoutes {
             Problem.badRequest("Query parameter cursor: expected what an answer gave as next");
     private static final Problem BAD_STATE =
             Problem.badRequest("Query parameter state: expected pending, running, completed, failed or canceled");
+    private static final Problem BAD_ROLE =
+            Problem.badRequest("Query parameter role: expected main, part or background");
 
     private final TaskQueue queue;
     private final BooleanSupplier draining;
@@ -91,14 +94,22 @@ public final class JobRoutes {
     private Response list(Request request) {
         Query query = request.query();
         int limit = query.number("limit", 1, MAX_LIMIT).orElse(DEFAULT_LIMIT);
+        Optional<JobTree.Role> role = query.first("role")
+                .map(word -> TypedValues.constant(word, JobTree.Role.values()).orElseThrow(BAD_ROLE::asException));
+        JobTree tree = new JobTree(queue);
         // Reads one job more than the limit to find out whether there is a next page.
-        List<Task> found = queue.list(new TaskQuery(state(query), cursor(query), limit + 1));
+        List<Task> found = queue
+                .list(new TaskQuery(state(query), cursor(query), role.isPresent() ? Integer.MAX_VALUE : limit + 1))
+                .stream()
+                .filter(job -> role.isEmpty() || tree.role(job) == role.get())
+                .limit(limit + 1L)
+                .toList();
         List<Task> jobs = found.subList(0, Math.min(limit, found.size()));
         String next = found.size() > limit ? jobs.get(limit - 1).id().value() : null;
         return Response.json(
                 200,
                 JsonWriter.object(
-                        json -> json.objects("jobs", jobs, JobJson::write).field("next", next)));
+                        json -> json.objects("jobs", jobs, tree::write).field("next", next)));
     }
 
     private static Optional<TaskId> cursor(Query query) {
@@ -111,7 +122,8 @@ public final class JobRoutes {
     }
 
     private Response get(Request request) {
-        return Response.json(200, JobJson.of(find(request)));
+        Task job = find(request);
+        return Response.json(200, JsonWriter.object(json -> new JobTree(queue).write(json, job)));
     }
 
     private Task find(Request request) {

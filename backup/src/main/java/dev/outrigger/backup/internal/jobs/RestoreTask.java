@@ -72,8 +72,14 @@ public abstract class RestoreTask extends JobAttempt {
     /** Records the outcome, and returns it. */
     protected final TaskResult end(RestorePlan plan, List<RestoredTable> tables) throws IOException, TaskFailure {
         JobOutcome outcome = outcome(tables);
-        String document =
-                new String(BackupJson.restore(Optional.of(control.task().id()), tables, outcome.label()), UTF_8);
+        String document = new String(
+                BackupJson.restore(
+                        Optional.of(control.task().id()),
+                        tables,
+                        outcome.label(),
+                        json -> json.field("backup_id", plan.backup().clientId())
+                                .field("location", plan.location())),
+                UTF_8);
         control.save(SavedOutcome.ended(document));
         Ending ending = new Ending(outcome, document);
         recorded = Optional.of(ending);

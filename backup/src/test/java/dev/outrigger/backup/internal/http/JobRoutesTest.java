@@ -14,6 +14,8 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.ServerSentEvent;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.http.internal.RouteTable.RouteMatch;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
@@ -106,7 +108,51 @@ class JobRoutesTest {
     }
 
     @Test
+    void aThousandPartsAndTheRoutineDoNotHideTheMainJobs() {
+        ManualTaskQueue busy = ManualTaskQueue.of(builder -> {
+            for (String type : List.of("backup", "backup-shards", "gc", "compact")) {
+                builder.type(type, TaskOptions.defaults(), context -> TaskResult.none());
+            }
+            return builder.type("dropped-table", TaskOptions.defaults(), context -> {
+                throw TaskFailure.terminal("refused");
+            });
+        });
+        Task failed = busy.enqueue("dropped-table", "");
+        busy.tick();
+        Task backup = busy.enqueue("backup", "{\"backup_id\":\"b1~2\",\"location\":\"s3://b\",\"token\":\"t1\"}");
+        for (int i = 0; i < 1_000; i++) {
+            busy.enqueue("backup-shards", "{\"token\":\"t1\",\"table\":\"kv\"}");
+        }
+        Task foreign = busy.enqueue("backup-shards", "{\"token\":\"t2\"}");
+        Task routine = busy.enqueue("gc", "{\"after_backup\":true}");
+        Task hosts = busy.enqueue("compact", "{\"backup_id\":\"private\"}");
+        RouteTable routes = RouteTable.of("", JobRoutes.of(busy.queue(), "", () -> false));
+
+        List<JsonObject> main = jobs(routes, "role=main&limit=3");
+        assertThat(main)
+                .extracting(job -> job.string("id"))
+                .containsExactly(
+                        hosts.id().value(), backup.id().value(), failed.id().value());
+        assertThat(main.get(0).has("backup_id")).isFalse();
+        assertThat(main.get(1).string("backup_id")).isEqualTo("b1");
+        assertThat(main.get(1).longValue("part_count")).isEqualTo(1_000);
+        assertThat(main.get(1).objects("parts")).hasSize(20);
+        assertThat(jobs(routes, "role=part&limit=1").get(0).string("parent_id"))
+                .isEqualTo(backup.id().value());
+        assertThat(jobs(routes, "role=background"))
+                .extracting(job -> job.string("id"))
+                .containsExactly(routine.id().value(), foreign.id().value());
+    }
+
+    private static List<JsonObject> jobs(RouteTable routes, String query) {
+        return JsonReader.object(((CompleteResponse) response(routes, getRequest("/jobs?" + query))).body())
+                .objects("jobs");
+    }
+
+    @Test
     void invalidParametersAre400() {
+        assertThat(get("/api/v1/jobs?role=all"))
+                .isEqualTo(problem(400, "Query parameter role: expected main, part or background"));
         assertThat(get("/api/v1/jobs?limit=0"))
                 .isEqualTo(problem(400, "Query parameter limit: expected a whole number from 1 to 1000"));
         assertThat(get("/api/v1/jobs?limit=1001")).startsWith("400 ");
