@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  *
  * <p>Called on sidecar threads, never on an event loop: once a second to count the shards, in a cluster once a second to
  * tell the other members which shards are open here, every 5 s for metrics and, while a client reads the list of shards, at
- * most once a second to create that list. So calls of {@link #visitShards} may overlap, but never two for the same purpose.
+ * most once a second to create that list, and for each request about the replicas of some shards. So calls of {@link #visitShards} may overlap, but never two for the same purpose.
  * While a call hangs or throws, the last states stay valid until they are 15 s old. After that, every shard counts as
  * unavailable.
  */

@@ -24,6 +24,7 @@ import dev.outrigger.ops.cluster.ConnectivityRoute;
 import dev.outrigger.ops.cluster.RestartSafety;
 import dev.outrigger.ops.cluster.RestartSafetyRoute;
 import dev.outrigger.ops.cluster.ShardMetrics;
+import dev.outrigger.ops.health.ProblemTimes;
 import dev.outrigger.ops.health.SummaryRoute;
 import dev.outrigger.shard.ShardProvider;
 import java.time.Duration;
@@ -39,6 +40,7 @@ final class ClusterModule {
     private static final CheckOptions SHARD_METRICS =
             CheckOptions.readiness().interval(Duration.ofSeconds(5)).timeout(CallTracker.TIMEOUT);
 
+    private final ProblemTimes problemTimes;
     private final Connectivity connectivity;
     private final Optional<ClusterLeave> leave;
     private final List<Route> routes = new ArrayList<>();
@@ -52,6 +54,7 @@ final class ClusterModule {
      * @param lane runs the calls into the host's providers
      */
     ClusterModule(SidecarConfig config, HealthMonitor monitor, LaneExecutor lane, EventLoopScheduler loop) {
+        this.problemTimes = ProblemTimes.of(monitor, config.wallClock);
         this.connectivity = Connectivity.start(List.copyOf(config.probes), config.peerCredentials, monitor);
         this.leave = config.cluster.map(cluster ->
                 new ClusterLeave(cluster.provider(), monitor::drain, config.drainDelay, loop, AuditLog.toLogger()));
@@ -64,7 +67,7 @@ final class ClusterModule {
                     RestartSafety.reader(shards, () -> monitor.report().started());
             CallTracker shardCalls = new CallTracker(config.nanoTime);
             boolean singleNode = config.singleNode.orElse(false);
-            routes.add(RestartSafetyRoute.of(shardSafety, singleNode, shardCalls, lane, loop));
+            routes.add(RestartSafetyRoute.of(shards, shardSafety, singleNode, shardCalls, lane, loop));
             ShardMetrics shardMetrics =
                     new ShardMetrics(shards, shardSafety, shardCalls, () -> singleNode, config.nanoTime);
             addShardMetrics(config, monitor, shardMetrics, shardMetrics::shardsAllowRestart);
@@ -86,7 +89,7 @@ final class ClusterModule {
                 RestartSafety.reader(shards, () -> monitor.report().started());
         CallTracker shardCalls = new CallTracker(config.nanoTime);
         routes.addAll(new ClusterRoutes(
-                        cluster.provider(), cluster.calls(), shardSafety, shardCalls, this::membersNotReady, lane, loop)
+                        cluster.provider(), cluster.calls(), shards, shardSafety, shardCalls, this::health, lane, loop)
                 .routes(leave.orElseThrow(), config.enabledRoutes));
         ShardMetrics shardMetrics = new ShardMetrics(
                 shards,
@@ -101,6 +104,7 @@ final class ClusterModule {
         // While the cluster does not answer, the route cannot say that this node may go down. Nobody else should.
         SummaryRoute summary = SummaryRoute.of(
                 monitor,
+                problemTimes,
                 localShards,
                 () -> shardMetrics
                         .shardsAllowRestart()
@@ -109,7 +113,11 @@ final class ClusterModule {
         routes.add(summary.route());
         ClusterHealthCheck healthCheck =
                 new ClusterHealthCheck(cluster.stateCheck()::latest, summary::summary, connectivity, config.nanoTime);
-        monitor.startBackgroundCheck("cluster health", ClusterHealthCheck.OPTIONS, healthCheck);
+        monitor.startBackgroundCheck("cluster health", ClusterHealthCheck.OPTIONS, () -> {
+            HealthResult result = healthCheck.check();
+            healthCheck.latest().ifPresent(known -> problemTimes.observe(known, hasLeaveFailed()));
+            return result;
+        });
         health = () -> healthCheck
                 .latest()
                 .map(known -> summary.summary().map(known::withOwn).orElse(known));
@@ -125,10 +133,6 @@ final class ClusterModule {
         return health().flatMap(ClusterHealth::ownRow);
     }
 
-    private List<String> membersNotReady() {
-        return ownRow().map(MemberRow::membersNotReady).orElse(List.of());
-    }
-
     private void addShardMetrics(
             SidecarConfig config, HealthMonitor monitor, ShardMetrics shards, Supplier<Optional<Boolean>> restartSafe) {
         monitor.startBackgroundCheck("shard metrics", SHARD_METRICS, () -> {
@@ -136,6 +140,10 @@ final class ClusterModule {
             return HealthResult.healthy();
         });
         metrics.add(shards.source(config.metricsPrefix, restartSafe));
+    }
+
+    ProblemTimes problemTimes() {
+        return problemTimes;
     }
 
     List<Route> routes() {

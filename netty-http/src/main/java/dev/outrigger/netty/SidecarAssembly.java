@@ -244,7 +244,7 @@ final class SidecarAssembly {
         Supplier<RouteTable> table = routeTable::get;
         List<Route> routes = new ArrayList<>();
         Optional<StatusPage> page = config.statusPageEnabled
-                ? Optional.of(new StatusPage(config.pathPrefix, config.adminPrefix, config.charts))
+                ? Optional.of(new StatusPage(config.pathPrefix, config.adminPrefix, config.charts, extensionRoutes))
                 : Optional.empty();
         routes.add(RootRoute.of(config.nodeId, config.version, table, page, statusText(health)));
         page.map(StatusPage::filesRoute).ifPresent(routes::add);
@@ -360,6 +360,7 @@ final class SidecarAssembly {
                         previousRun),
                 health::currentReport,
                 cluster::health,
+                cluster.problemTimes(),
                 cluster::hasLeaveFailed,
                 this::areSecretsStale);
     }

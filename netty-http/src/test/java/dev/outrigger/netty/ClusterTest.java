@@ -373,13 +373,15 @@ final class ClusterTest {
                         ShardState.unreplicated(1, ShardStatus.HEALTHY),
                         ShardState.unreplicated(7, ShardStatus.DEGRADED).withName("orders-3")));
         try (OpsSidecar sidecar = ready(builder().shards(shards))) {
-            await().untilAsserted(() -> assertThat(summary(sidecar).body())
+            await().untilAsserted(() -> assertThat(
+                            summary(sidecar).body().replaceFirst("\"since\":\"20[^\"]*Z\"", "\"since\":\"…\""))
                     .isEqualTo("{\"health\":\"degraded\",\"message\":\"Not every shard is well\",\"checks_pass\":true,"
                             + "\"shards\":{\"total\":9,\"open\":\"0-1,7\",\"impaired\":\"7\","
                             + "\"unavailable\":\"\",\"names\":{\"7\":\"orders-3\"}},"
                             + "\"details\":{\"ready\":true,\"takes_traffic\":true,\"leading\":3,\"shards_allow_restart\":false,\"problems\":["
                             + "{\"reason\":\"shards\",\"message\":\"1 of 3 here degraded\",\"action\":\""
-                            + BuiltInReason.SHARDS_DEGRADED.action() + "\",\"link\":\"\"}]}}"));
+                            + BuiltInReason.SHARDS_DEGRADED.action()
+                            + "\",\"link\":\"\",\"since\":\"…\",\"since_exact\":false}],\"led\":\"0-1,7\"}}"));
             HttpResponse<String> first = summary(sidecar);
             String etag = first.headers().firstValue("ETag").orElseThrow();
             assertThat(SidecarClient.get(sidecar, "/cluster/summary", "If-None-Match", etag)

@@ -47,6 +47,19 @@ public record ClusterHealth(
         return rows.stream().filter(row -> row.address().equals(self)).findFirst();
     }
 
+    /** Returns the other member that says that it leads a shard; empty if none does, or several do, as during an election. */
+    public Optional<String> leaderOf(int shard) {
+        List<String> leaders = new ArrayList<>();
+        for (MemberRow row : rows) {
+            Optional<MemberDetails> details = row.summary().flatMap(MemberSummary::details);
+            boolean counts = !row.address().equals(self) && !MemberHealth.isAway(row.status());
+            if (counts && details.isPresent() && details.get().led().contains(shard)) {
+                leaders.add(row.address());
+            }
+        }
+        return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
+    }
+
     /** Returns the same health with what this node says about itself now, since the rest may be a second old. */
     public ClusterHealth withOwn(MemberSummary current) {
         return ownRow().filter(row -> !row.summary().equals(Optional.of(current)))

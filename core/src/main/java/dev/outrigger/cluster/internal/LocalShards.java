@@ -31,6 +31,9 @@ public final class LocalShards implements HealthCheck {
 
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(15).toNanos();
 
+    /** What a summary has to spare for the ids of the shards that this node leads: enough for every second one of 10,000. */
+    private static final int MAX_LED_LENGTH = 32 * 1024;
+
     private final ShardProvider provider;
     private final LongSupplier nanoTime;
 
@@ -41,7 +44,7 @@ public final class LocalShards implements HealthCheck {
         this.nanoTime = nanoTime;
     }
 
-    private record Visit(Optional<ShardSummary> shards, int leading, long nanos) {}
+    private record Visit(Optional<ShardSummary> shards, int leading, ShardIds led, long nanos) {}
 
     @Override
     public HealthResult check() throws Exception {
@@ -49,7 +52,12 @@ public final class LocalShards implements HealthCheck {
         Collector collector = new Collector();
         int total = provider.totalShards();
         provider.visitShards(collector);
-        latest = new Visit(collector.summary(total), collector.leading, start);
+        ShardIds led = ShardIds.of(collector.led);
+        latest = new Visit(
+                collector.summary(total),
+                led.count(),
+                led.toString().length() <= MAX_LED_LENGTH ? led : ShardIds.NONE,
+                start);
         return HealthResult.healthy();
     }
 
@@ -67,16 +75,22 @@ public final class LocalShards implements HealthCheck {
         return visit == null ? 0 : visit.leading();
     }
 
+    /** Returns the shards that this node leads; none if they are not known, or too many to tell. */
+    public ShardIds led() {
+        Visit visit = latest;
+        return visit == null || latest().isEmpty() ? ShardIds.NONE : visit.led();
+    }
+
     /** Collects the ids of one visit. */
     private static final class Collector implements ShardVisitor {
 
         private final BitSet open = new BitSet();
         private final BitSet impaired = new BitSet();
         private final BitSet unavailable = new BitSet();
+        private final BitSet led = new BitSet();
         private final SortedMap<Integer, String> names = new TreeMap<>();
         private int openNames;
         private int impairedNames;
-        private int leading;
         private boolean tooHigh;
 
         @Override
@@ -93,7 +107,7 @@ public final class LocalShards implements HealthCheck {
                 return false;
             }
             boolean isImpaired = requireNonNull(status) != ShardStatus.HEALTHY || leadership == Leadership.NONE;
-            leading += leadership == Leadership.LOCAL ? 1 : 0;
+            led.set(id, leadership == Leadership.LOCAL);
             open.set(id);
             impaired.set(id, isImpaired);
             unavailable.set(id, status == ShardStatus.UNAVAILABLE);

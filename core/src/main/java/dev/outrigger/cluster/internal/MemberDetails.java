@@ -14,13 +14,15 @@ import java.util.Optional;
  * @param leading how many shards it leads
  * @param shardsAllowRestart whether it can go down now without risk for a shard; empty if its host does not say
  * @param problems what is wrong there, the most important first
+ * @param led the shards that it leads; none if it has an older version, or if their ids are too many
  */
 public record MemberDetails(
         boolean ready,
         boolean takesTraffic,
         int leading,
         Optional<Boolean> shardsAllowRestart,
-        List<MemberProblem> problems) {
+        List<MemberProblem> problems,
+        ShardIds led) {
 
     static final JsonSchema SCHEMA = JsonSchema.object()
             .field("ready", JsonSchema.bool())
@@ -28,10 +30,21 @@ public record MemberDetails(
             .field("leading", JsonSchema.integer())
             .field("shards_allow_restart", JsonSchema.bool().nullable())
             .field("problems", JsonSchema.listOf(MemberProblem.schema().named("MemberProblem")))
+            .optional("led", JsonSchema.string())
             .named("MemberDetails");
 
     public MemberDetails {
         problems = List.copyOf(problems);
+    }
+
+    /** Creates the details of a member that does not tell which shards it leads. */
+    public MemberDetails(
+            boolean ready,
+            boolean takesTraffic,
+            int leading,
+            Optional<Boolean> shardsAllowRestart,
+            List<MemberProblem> problems) {
+        this(ready, takesTraffic, leading, shardsAllowRestart, problems, ShardIds.NONE);
     }
 
     void write(JsonWriter json) {
@@ -39,7 +52,8 @@ public record MemberDetails(
                 .field("takes_traffic", takesTraffic)
                 .field("leading", leading)
                 .anyField("shards_allow_restart", shardsAllowRestart.orElse(null))
-                .objects("problems", problems, (fields, problem) -> problem.write(fields));
+                .objects("problems", problems, (fields, problem) -> problem.write(fields))
+                .field("led", led.toString());
     }
 
     static MemberDetails read(JsonObject json) {
@@ -50,6 +64,7 @@ public record MemberDetails(
                         .orElse(true), // An older version does not tell, and holds no other back.
                 Math.toIntExact(json.longValue("leading")),
                 json.optionalBoolean("shards_allow_restart"),
-                json.objects("problems").stream().map(MemberProblem::read).toList());
+                json.objects("problems").stream().map(MemberProblem::read).toList(),
+                ShardIds.parse(json.optionalString("led").orElse("")));
     }
 }

@@ -9,8 +9,10 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import java.net.URI;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,8 +21,9 @@ import java.util.Set;
  * @param reason a short text for programs, such as {@code check:disk}
  * @param action what to do; empty if nothing is known
  * @param link a page with more about it; empty if the host gives none
+ * @param since when it began; empty if that is not known
  */
-public record MemberProblem(String reason, String message, String action, String link) {
+public record MemberProblem(String reason, String message, String action, String link, Optional<Since> since) {
 
     private static final int MAX_PROBLEMS = 5;
     private static final int MAX_LENGTH = 300;
@@ -31,6 +34,23 @@ public record MemberProblem(String reason, String message, String action, String
         message = shorten(message);
         action = shorten(action);
         link = link.isEmpty() || DetailSanitizer.isScript(link) ? "" : shorten(link);
+    }
+
+    /** Creates a problem of which it is not known when it began. */
+    public MemberProblem(String reason, String message, String action, String link) {
+        this(reason, message, action, link, Optional.empty());
+    }
+
+    /**
+     * When a problem began.
+     *
+     * @param exact false if it was first seen at that time, and may be older
+     */
+    public record Since(Instant time, boolean exact) {}
+
+    /** Returns this problem with another beginning. */
+    public MemberProblem withSince(Optional<Since> newSince) {
+        return new MemberProblem(reason, message, action, link, newSince);
     }
 
     private static String shorten(String text) {
@@ -48,20 +68,31 @@ public record MemberProblem(String reason, String message, String action, String
                 .field("reason", JsonSchema.string())
                 .field("message", JsonSchema.string())
                 .field("action", JsonSchema.string())
-                .field("link", JsonSchema.string());
+                .field("link", JsonSchema.string())
+                .optional("since", JsonSchema.time())
+                .optional("since_exact", JsonSchema.bool());
     }
 
     /** Returns what is wrong on a node: why it is not ready, and then what else is not well. */
     public static List<MemberProblem> in(HealthReport report) {
-        Set<String> reasons = new LinkedHashSet<>(report.reasons());
-        report.checks().stream().filter(CheckReport::degrades).forEach(check -> reasons.add("check:" + check.name()));
-        if (report.shards().degrades() || report.shards().fault().isPresent()) {
-            reasons.add(BuiltInReason.SHARDS.label());
-        }
-        return reasons.stream()
+        return reasons(report).stream()
                 .limit(MAX_PROBLEMS)
                 .map(reason -> of(reason, Explanation.of(report, reason)))
                 .toList();
+    }
+
+    /** Returns the reasons of all problems of a node, in the same order. */
+    public static Set<String> reasons(HealthReport report) {
+        Set<String> reasons = new LinkedHashSet<>(report.reasons());
+        for (CheckReport check : report.checks()) {
+            if (check.degrades()) {
+                reasons.add("check:" + check.name());
+            }
+        }
+        if (report.shards().degrades() || report.shards().fault().isPresent()) {
+            reasons.add(BuiltInReason.SHARDS.label());
+        }
+        return reasons;
     }
 
     private static MemberProblem of(String reason, Explanation explanation) {
@@ -78,10 +109,18 @@ public record MemberProblem(String reason, String message, String action, String
                 .field("message", message)
                 .field("action", action)
                 .field("link", link);
+        since.ifPresent(known -> json.field("since", known.time()).field("since_exact", known.exact()));
     }
 
     static MemberProblem read(JsonObject json) {
         return new MemberProblem(
-                json.string("reason"), json.string("message"), json.string("action"), json.string("link"));
+                json.string("reason"),
+                json.string("message"),
+                json.string("action"),
+                json.string("link"),
+                json.optionalString("since") // An older version does not tell.
+                        .map(time -> new Since(
+                                Instant.parse(time),
+                                json.optionalBoolean("since_exact").orElse(false))));
     }
 }

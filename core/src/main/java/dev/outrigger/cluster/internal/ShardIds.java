@@ -74,6 +74,10 @@ public final class ShardIds {
         return new ShardIds(result);
     }
 
+    boolean contains(int id) {
+        return ids.get(id);
+    }
+
     /** Returns how many ids there are. */
     public int count() {
         return ids.cardinality();

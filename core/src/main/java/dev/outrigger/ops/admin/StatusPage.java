@@ -30,17 +30,14 @@ public final class StatusPage {
     /** The files of the page. The list of routes in {@code GET /} leaves them out. */
     static final String PATH = "/page/{file}";
 
-    /** All files. A test compares the list with the directory. */
+    /** All files in this jar. A test compares the list with the directory. */
     static final List<String> FILES = List.of(
             "api.js",
-            "backups.js",
             "chart.js",
             "checks.js",
-            "confirm.js",
             "dom.js",
             "facts.js",
             "icon.svg",
-            "job.js",
             "main.js",
             "members.js",
             "metrics.js",
@@ -53,6 +50,9 @@ public final class StatusPage {
             "threads.js",
             "token.js",
             "verdict.js");
+
+    /** Where the jar of backups has its part of the page. A directory that is no package can be read on the module path too. */
+    private static final String BACKUP_FILES = "/META-INF/outrigger/page/";
 
     /** Nothing from elsewhere, and no script or style in the page itself, so that a text from the node can never run as code. */
     private static final String CONTENT_SECURITY_POLICY =
@@ -80,15 +80,33 @@ public final class StatusPage {
      * @param pathPrefix the prefix of all paths; empty by default
      * @param adminPrefix the path prefix of the admin API, such as {@code /api/v1}
      * @param charts the names of the metrics that the page draws, in addition to its own
+     * @param extensionRoutes the routes of extensions; if those of backups are among them, the page has their views
      */
-    public StatusPage(String pathPrefix, String adminPrefix, List<String> charts) {
-        String html = new String(read("index.html"), UTF_8)
+    public StatusPage(String pathPrefix, String adminPrefix, List<String> charts, List<Route> extensionRoutes) {
+        for (Route route : extensionRoutes) {
+            if (route.method() == Method.GET && route.path().toString().equals(adminPrefix + "/backups")) {
+                readBackupFiles(route.handler().getClass());
+            }
+        }
+        String html = new String(read(StatusPage.class, "page/index.html"), UTF_8)
+                .replace("{backups}", String.valueOf(!files.isEmpty()))
                 .replace("{files}", filesPath(pathPrefix))
                 .replace("{admin}", adminPrefix)
                 .replace("{charts}", String.join(" ", charts));
         this.document = response("index.html", html.getBytes(UTF_8));
         for (String file : FILES) {
-            files.put(file, response(file, read(file)));
+            files.put(file, response(file, read(StatusPage.class, "page/" + file)));
+        }
+    }
+
+    /** Reads the files that {@code files.txt} names. Asks a class of that jar, since it may have another class loader. */
+    private void readBackupFiles(Class<?> owner) {
+        if (owner.getResource(BACKUP_FILES + "files.txt") != null) { // else the route is one of the host
+            for (String file : new String(read(owner, BACKUP_FILES + "files.txt"), UTF_8)
+                    .lines()
+                    .toList()) {
+                files.put(file, response(file, read(owner, BACKUP_FILES + file)));
+            }
         }
     }
 
@@ -101,8 +119,8 @@ public final class StatusPage {
         return levels == 0 ? "page" : "../".repeat((int) levels) + pathPrefix.substring(1) + "/page";
     }
 
-    private static byte[] read(String file) {
-        try (InputStream in = StatusPage.class.getResourceAsStream("page/" + file)) {
+    private static byte[] read(Class<?> owner, String file) {
+        try (InputStream in = owner.getResourceAsStream(file)) {
             if (in == null) {
                 throw new IllegalStateException("The status page has no file " + file);
             }

@@ -41,10 +41,10 @@ public final class TransitionsRoute {
 
     /** Returns the route. */
     public static Route of(HealthMonitor monitor) {
-        return OptionalRoute.ADMIN_TRANSITIONS
-                .draft()
-                .describedBy(OPERATION)
-                .handledBy(request -> respond(monitor.transitions()));
+        return OptionalRoute.ADMIN_TRANSITIONS.draft().describedBy(OPERATION).handledBy(request -> {
+            request.notes().periodic(); // The status page asks.
+            return respond(monitor.transitions());
+        });
     }
 
     private static Response respond(List<Transition> transitions) {

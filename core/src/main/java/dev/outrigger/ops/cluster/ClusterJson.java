@@ -69,6 +69,7 @@ final class ClusterJson {
                             .field("reason", JsonSchema.string())
                             .field("message", JsonSchema.string())
                             .field("action", JsonSchema.string())))
+            .optional("shards", JsonSchema.listOf(ReplicaTable.SCHEMA))
             .named("RestartSafety");
 
     /** The schema of {@code /cluster/leave}. */
@@ -139,7 +140,7 @@ final class ClusterJson {
         }
     }
 
-    static CompleteResponse safety(RestartSafety safety) {
+    static CompleteResponse safety(RestartSafety safety, JsonWriter.Part more) {
         return Response.json(safety.isSafe() ? OK : UNSAFE, JsonWriter.object(json -> {
             json.field("safe", safety.isSafe()).object("risks", lists -> {
                 safety.shardsAtRisk().forEach((risk, shards) -> lists.numbers(risk.label(), shards));
@@ -150,6 +151,7 @@ final class ClusterJson {
             if (!safety.isSafe()) {
                 json.objects("problems", safety.reasons(), ClusterJson::write);
             }
+            more.writeTo(json);
         }));
     }
 

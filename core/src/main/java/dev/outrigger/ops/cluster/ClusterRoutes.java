@@ -6,6 +6,8 @@ import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.cluster.ClusterState;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.internal.CallTracker;
+import dev.outrigger.cluster.internal.ClusterHealth;
+import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.JsonBody;
@@ -18,9 +20,11 @@ import dev.outrigger.json.JsonSchema;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.OptionalRoute;
+import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.text.TypedValues;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -58,30 +62,33 @@ public final class ClusterRoutes {
 
     private final ClusterProvider provider;
     private final ProviderExecutor providerExecutor;
+    private final ShardProvider shards;
     private final Callable<RestartSafety> shardSafety;
     private final ProviderExecutor shardExecutor;
-    private final Supplier<List<String>> membersNotReady;
+    private final Supplier<Optional<ClusterHealth>> health;
 
     /**
      * @param calls tracks all calls of the cluster provider, including those of others
      * @param shardSafety reads the replicas
      * @param shardCalls tracks the calls that read the replicas
-     * @param membersNotReady returns the other members that this node must wait for before it goes down; must not block
+     * @param health returns the health of the cluster, if it is known; must not block
      * @param lane runs the calls of both providers
      * @param loop runs the timers of their timeouts
      */
     public ClusterRoutes(
             ClusterProvider provider,
             CallTracker calls,
+            ShardProvider shards,
             Callable<RestartSafety> shardSafety,
             CallTracker shardCalls,
-            Supplier<List<String>> membersNotReady,
+            Supplier<Optional<ClusterHealth>> health,
             LaneExecutor lane,
             EventLoopScheduler loop) {
         this.provider = provider;
         this.providerExecutor = new ProviderExecutor("cluster", calls, lane, loop);
         this.shardSafety = shardSafety;
-        this.membersNotReady = membersNotReady;
+        this.shards = shards;
+        this.health = health;
         this.shardExecutor = new ProviderExecutor("shards'", shardCalls, lane, loop);
     }
 
@@ -153,7 +160,20 @@ public final class ClusterRoutes {
     }
 
     private Response restartSafety(Request request) {
-        return RestartSafetyRoute.respond(request, checkSafety().thenApply(SafetyResult::safety));
+        return RestartSafetyRoute.respond(
+                request,
+                () -> checkSafety().thenApply(SafetyResult::safety),
+                shards,
+                shardExecutor,
+                shard -> health.get().flatMap(known -> known.leaderOf(shard)));
+    }
+
+    /** Returns the other members that this node must wait for before it goes down. */
+    private List<String> membersNotReady() {
+        return health.get()
+                .flatMap(ClusterHealth::ownRow)
+                .map(MemberRow::membersNotReady)
+                .orElse(List.of());
     }
 
     /** The state of the cluster, and what would be at risk if this node stopped now. */
@@ -171,8 +191,7 @@ public final class ClusterRoutes {
                 .thenCompose(state -> shardExecutor
                         .submit(shardSafety)
                         .thenApply(safety -> state.isOnlyMember() ? safety.forOnlyMember() : safety)
-                        .thenApply(
-                                safety -> new SafetyResult(state, safety.withMembersNotReady(membersNotReady.get()))));
+                        .thenApply(safety -> new SafetyResult(state, safety.withMembersNotReady(membersNotReady()))));
     }
 
     /**

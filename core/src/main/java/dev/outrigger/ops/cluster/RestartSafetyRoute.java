@@ -10,13 +10,22 @@ import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.LaneExecutor;
+import dev.outrigger.shard.ShardProvider;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /** The route {@code /cluster/restart-safety} of a host that reports its replicas, but no cluster. */
 public final class RestartSafetyRoute {
 
     private static final Operation OPERATION = Operation.of("cluster")
+            .query(
+                    "shards",
+                    JsonSchema.string(),
+                    "Adds leader and replicas of the shards with these ids, such as 0,1,7.")
+            .error(400, "The parameter shards is malformed, or has too many ids.")
             .responses(200, "It is safe to stop this node.", Response.JSON, ClusterJson.SAFETY)
             .responses(
                     503,
@@ -36,6 +45,7 @@ public final class RestartSafetyRoute {
      * @param loop runs the timers of their timeouts
      */
     public static Route of(
+            ShardProvider shards,
             Callable<RestartSafety> shardSafety,
             boolean singleNode,
             CallTracker shardCalls,
@@ -44,15 +54,36 @@ public final class RestartSafetyRoute {
         ProviderExecutor executor = new ProviderExecutor("shards'", shardCalls, lane, loop);
         return draft().handledBy(request -> respond(
                 request,
-                executor.submit(shardSafety).thenApply(safety -> singleNode ? safety.forOnlyMember() : safety)));
+                () -> executor.submit(shardSafety).thenApply(safety -> singleNode ? safety.forOnlyMember() : safety),
+                shards,
+                executor,
+                shard -> Optional.empty()));
     }
 
-    /** Responds with a verdict when it is there. Only a host that does not answer is worth a warning in the access log. */
-    static Response respond(Request request, CompletionStage<RestartSafety> verdict) {
+    /**
+     * Responds with a verdict when it is there. Only a host that does not answer is worth a warning in the access log.
+     *
+     * @param executor calls the provider of the shards
+     * @param leaders returns the other member that leads a shard, if that is known; must not block
+     */
+    static Response respond(
+            Request request,
+            Supplier<CompletionStage<RestartSafety>> verdict,
+            ShardProvider shards,
+            ProviderExecutor executor,
+            IntFunction<Optional<String>> leaders) {
         RequestNotes notes = request.notes();
-        return Response.async(verdict.thenApply(safety -> {
+        Optional<ReplicaTable> table = ReplicaTable.of(request);
+        CompletionStage<RestartSafety> complete = table.isEmpty()
+                ? verdict.get()
+                : verdict.get()
+                        .thenCompose(safety -> executor.submit(() -> {
+                            table.get().fill(shards);
+                            return safety;
+                        }));
+        return Response.async(complete.thenApply(safety -> {
             notes.periodic();
-            return ClusterJson.safety(safety);
+            return ClusterJson.safety(safety, json -> table.ifPresent(filled -> filled.write(json, leaders)));
         }));
     }
 

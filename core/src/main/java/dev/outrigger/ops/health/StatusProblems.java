@@ -8,7 +8,6 @@ import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.json.JsonSchema;
-import dev.outrigger.json.JsonWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +34,18 @@ final class StatusProblems {
     /** A problem, and the member that has it; empty if it is one of the whole cluster. */
     record Entry(Optional<String> member, MemberProblem problem) {
 
-        void write(JsonWriter json) {
-            problem.write(json);
-            json.field("member", member.orElse(null));
+        /** Returns what stays the same while the problem lasts. */
+        String key() {
+            return member.orElse("") + " " + problem.reason();
+        }
+
+        /** Tells whether the problem is that the member is away. */
+        boolean isAbsence() {
+            return List.of(
+                            BuiltInReason.NO_ANSWER.label(),
+                            BuiltInReason.UNREACHABLE.label(),
+                            BuiltInReason.DOWN.label())
+                    .contains(problem.reason());
         }
     }
 
@@ -48,9 +56,19 @@ final class StatusProblems {
      * @param leaveHasFailed whether this node drains because it was told to leave its cluster, and could not
      */
     static List<Entry> of(HealthReport report, String nodeId, Optional<ClusterHealth> cluster, boolean leaveHasFailed) {
+        return of(MemberProblem.in(report), report, nodeId, cluster, leaveHasFailed);
+    }
+
+    /** Returns the same, given the problems of the report. */
+    static List<Entry> of(
+            List<MemberProblem> reported,
+            HealthReport report,
+            String nodeId,
+            Optional<ClusterHealth> cluster,
+            boolean leaveHasFailed) {
         StatusProblems problems = new StatusProblems();
         String self = cluster.map(ClusterHealth::self).orElse(nodeId);
-        List<MemberProblem> own = MemberProblem.in(report).stream()
+        List<MemberProblem> own = reported.stream()
                 .map(problem -> leaveHasFailed && problem.reason().equals(BuiltInReason.DRAINING.label())
                         ? MemberProblem.of(BuiltInReason.LEAVE_FAILED, LEAVE_FAILED)
                         : problem)

@@ -49,6 +49,7 @@ public final class StatusRoute implements Handler {
     private final Node node;
     private final Supplier<HealthReport> latest;
     private final Supplier<Optional<ClusterHealth>> cluster;
+    private final ProblemTimes times;
     private final BooleanSupplier leaveHasFailed;
     private final BooleanSupplier secretsAreStale;
 
@@ -56,11 +57,13 @@ public final class StatusRoute implements Handler {
             Node node,
             Supplier<HealthReport> latest,
             Supplier<Optional<ClusterHealth>> cluster,
+            ProblemTimes times,
             BooleanSupplier leaveHasFailed,
             BooleanSupplier secretsAreStale) {
         this.node = node;
         this.latest = latest;
         this.cluster = cluster;
+        this.times = times;
         this.leaveHasFailed = leaveHasFailed;
         this.secretsAreStale = secretsAreStale;
     }
@@ -99,13 +102,14 @@ public final class StatusRoute implements Handler {
             Node node,
             Supplier<HealthReport> latest,
             Supplier<Optional<ClusterHealth>> cluster,
+            ProblemTimes times,
             BooleanSupplier leaveHasFailed,
             BooleanSupplier secretsAreStale) {
         return Route.get(prefix + "/status")
                 .lane(Lane.LOOP)
                 .summary("The status of the node and its cluster")
                 .describedBy(OPERATION)
-                .handledBy(new StatusRoute(node, latest, cluster, leaveHasFailed, secretsAreStale));
+                .handledBy(new StatusRoute(node, latest, cluster, times, leaveHasFailed, secretsAreStale));
     }
 
     @Override
@@ -131,8 +135,12 @@ public final class StatusRoute implements Handler {
             if (request.canSeeDetails()) {
                 json.objects(
                         "problems",
-                        StatusProblems.of(report, node.nodeId(), clusterHealth, leaveHasFailed.getAsBoolean()),
-                        (fields, problem) -> problem.write(fields));
+                        StatusProblems.of(
+                                times.own(report), report, node.nodeId(), clusterHealth, leaveHasFailed.getAsBoolean()),
+                        (fields, entry) -> {
+                            times.dated(entry).write(fields);
+                            fields.field("member", entry.member().orElse(null));
+                        });
             }
             if (request.canSeeDetails() && node.previousRun().isPresent()) {
                 json.object("previous_run", node.previousRun().get()::write);

@@ -40,6 +40,7 @@ public final class SummaryRoute implements Handler {
             .error(503, "No recent summary is available.");
 
     private final HealthMonitor monitor;
+    private final ProblemTimes times;
     private final LocalShards shards;
     private final Supplier<Optional<Boolean>> shardsAllowRestart;
     private final LongSupplier nanoTime;
@@ -52,10 +53,12 @@ public final class SummaryRoute implements Handler {
 
     private SummaryRoute(
             HealthMonitor monitor,
+            ProblemTimes times,
             LocalShards shards,
             Supplier<Optional<Boolean>> shardsAllowRestart,
             LongSupplier nanoTime) {
         this.monitor = monitor;
+        this.times = times;
         this.shards = shards;
         this.shardsAllowRestart = shardsAllowRestart;
         this.nanoTime = nanoTime;
@@ -72,10 +75,11 @@ public final class SummaryRoute implements Handler {
      */
     public static SummaryRoute of(
             HealthMonitor monitor,
+            ProblemTimes times,
             LocalShards shards,
             Supplier<Optional<Boolean>> shardsAllowRestart,
             LongSupplier nanoTime) {
-        SummaryRoute route = new SummaryRoute(monitor, shards, shardsAllowRestart, nanoTime);
+        SummaryRoute route = new SummaryRoute(monitor, times, shards, shardsAllowRestart, nanoTime);
         monitor.addListener(route::publish);
         monitor.startBackgroundCheck("cluster shards", LocalShards.OPTIONS, () -> {
             try {
@@ -119,9 +123,14 @@ public final class SummaryRoute implements Handler {
 
     private MemberDetails details(HealthReport report) {
         // The start of the node is not slowed down by the texts of problems.
-        List<MemberProblem> problems = report.uptime().toSeconds() > 0 ? MemberProblem.in(report) : List.of();
+        List<MemberProblem> problems = report.uptime().toSeconds() > 0 ? times.own(report) : List.of();
         return new MemberDetails(
-                report.isReady(), report.takesTraffic(), shards.leading(), shardsAllowRestart.get(), problems);
+                report.isReady(),
+                report.takesTraffic(),
+                shards.leading(),
+                shardsAllowRestart.get(),
+                problems,
+                shards.led());
     }
 
     @Override

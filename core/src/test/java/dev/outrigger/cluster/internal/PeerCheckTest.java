@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -38,7 +39,15 @@ class PeerCheckTest {
                     true,
                     2,
                     Optional.of(true),
-                    List.of(new MemberProblem("check:disk", "nearly full", "Free space", "")))));
+                    List.of(
+                            new MemberProblem("check:disk", "nearly full", "Free space", ""),
+                            new MemberProblem(
+                                    "shards",
+                                    "none",
+                                    "",
+                                    "",
+                                    Optional.of(new MemberProblem.Since(Instant.EPOCH, true)))),
+                    ShardIds.parse("0-1,7"))));
 
     private ServerSocket peer;
 

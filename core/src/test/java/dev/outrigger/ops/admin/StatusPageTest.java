@@ -29,7 +29,7 @@ class StatusPageTest {
     private static final Path DIRECTORY = Path.of("src/main/resources/dev/outrigger/ops/admin/page");
     private static final int MAX_BYTES = 100_000;
 
-    private final StatusPage page = new StatusPage("", "/api/v1", List.of("orders_total", "queue_length"));
+    private final StatusPage page = new StatusPage("", "/api/v1", List.of("orders_total", "queue_length"), List.of());
 
     @ParameterizedTest
     @ValueSource(
@@ -108,7 +108,10 @@ class StatusPageTest {
     @Test
     void theDocumentFindsItsFilesWithAndWithoutASlashAtTheEnd() {
         String html = new String(
-                new StatusPage("/a/ops", "/admin", List.of()).document().body(), UTF_8);
+                new StatusPage("/a/ops", "/admin", List.of(), List.of())
+                        .document()
+                        .body(),
+                UTF_8);
         String link = html.replaceAll("(?s).*src=\"([^\"]*)\".*", "$1");
 
         assertThat(URI.create("http://node/a/ops/").resolve(link)).hasToString("http://node/a/ops/page/main.js");

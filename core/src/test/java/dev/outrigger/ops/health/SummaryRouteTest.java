@@ -11,6 +11,7 @@ import dev.outrigger.http.ProblemException;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.shard.ShardProvider;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ class SummaryRouteTest {
     private final ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder());
     private final SummaryRoute route = SummaryRoute.of(
             monitor.healthMonitor,
+            ProblemTimes.of(monitor.healthMonitor, InstantSource.system()),
             new LocalShards(ShardProvider.of(0, List::of), monitor.clock),
             Optional::empty,
             monitor.clock);

@@ -40,6 +40,9 @@ export async function request(path, options = {}, seconds = 90) {
 
 /** Returns the document of a response. Probes answer 503 with a document too; only an error document is thrown. */
 export async function read(response) {
+    if (response.status === 204) {
+        return {};
+    }
     const body = await response.json().catch(() => ({ error: `Unexpected answer: ${response.status}` }));
     if (typeof body.error === 'string') {
         throw new ApiError(response.status, body.error);
@@ -57,3 +60,6 @@ export const send = async (method, path, body) =>
         headers: body && { 'Content-Type': 'application/json' },
         body: body && JSON.stringify(body),
     }));
+
+/** Reads the documents of the view again, as if it had just been opened. */
+export const readAgain = () => dispatchEvent(new Event('hashchange'));

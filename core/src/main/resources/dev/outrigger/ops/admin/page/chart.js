@@ -6,20 +6,27 @@ import { duration } from './text.js';
 const WIDTH = 300;
 const HEIGHT = 56;
 
-export function chart({ title, points, format }) {
+/** After a longer pause between two points, nobody has looked, and the line has a gap. */
+const MAX_STEP_MILLIS = 30000;
+
+export function chart({ title, names, points, format }) {
     const values = points.map(point => point.value);
     const max = Math.max(...values);
     const start = points[0].time;
     const span = points.at(-1).time - start;
-    const line = points
-        .map(({ time, value }) => `${round(((time - start) / span) * WIDTH)},${round(HEIGHT - 1 - (value / (max || 1)) * (HEIGHT - 4))}`)
-        .join('L');
+    const runs = [];
+    points.forEach(({ time, value }, i) => {
+        if (i === 0 || time - points[i - 1].time > MAX_STEP_MILLIS) {
+            runs.push([]);
+        }
+        runs.at(-1).push([round(((time - start) / span) * WIDTH), round(HEIGHT - 1 - (value / (max || 1)) * (HEIGHT - 4))]);
+    });
     const description = `${format(Math.min(...values))} to ${format(max)} in the last ${duration(span / 1000)}`;
     return h('figure', { class: 'chart' },
-        h('figcaption', { title }, h('span', {}, title), h('b', {}, format(values.at(-1)))),
+        h('figcaption', { title: names[0] }, h('span', {}, title), h('b', {}, format(values.at(-1)))),
         h('svg', { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': description },
-            h('path', { class: 'area', d: `M0,${HEIGHT}L${line}L${WIDTH},${HEIGHT}Z` }),
-            h('path', { class: 'line', d: `M${line}` })),
+            h('path', { class: 'area', d: runs.map(run => `M${run[0][0]},${HEIGHT}L${run.join('L')}V${HEIGHT}Z`).join('') }),
+            h('path', { class: 'line', d: runs.map(run => `M${run.join('L')}`).join('') })),
         h('small', {}, description));
 }
 

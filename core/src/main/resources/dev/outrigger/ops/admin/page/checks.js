@@ -1,15 +1,15 @@
 // All checks of this node, and the last changes of health.
 
 import { h } from './dom.js';
-import { ago, bytes, count } from './text.js';
+import { ago, bytes, count, dateTime } from './text.js';
 import { word } from './verdict.js';
 
 export const title = 'Checks';
 
-export const documents = ({ routes, status }) => ({
-    health: 'health?shards=false',
-    ...(status && routes.includes('GET admin/transitions') && { changes: 'admin/transitions' }),
-});
+/** Returns the document with the last changes, if the node has it. */
+export const history = ({ routes, status }) => (status && routes.includes('GET admin/transitions') ? { changes: 'admin/transitions' } : {});
+
+export const documents = state => ({ health: 'health?shards=false', ...history(state) });
 
 export function render({ health, changes }) {
     if (!health) {
@@ -23,19 +23,19 @@ export function render({ health, changes }) {
         passing.length > 0 && h('details', { id: 'passing', open: failing.length === 0 },
             h('summary', {}, `${count(passing.length, 'check')} without a problem`),
             table('passing-checks', null, passing)),
-        changes && recentChanges(changes.transitions),
+        changes && recentChanges('Recent changes', changes.transitions.slice(-20)),
     ];
 }
 
 const table = (id, caption, checks) =>
-    h('table', { id },
+    h('table', { id, class: 'cards' },
         caption && h('caption', {}, caption),
         h('thead', {}, h('tr', {}, ['Check', 'State', 'What it says'].map(name => h('th', { scope: 'col' }, name)))),
         h('tbody', {}, checks.map(([name, check]) =>
             h('tr', {},
                 h('th', { scope: 'row' }, name),
                 h('td', {}, state(check)),
-                h('td', {}, check.message ?? details(check), check.action && h('p', { class: 'next' }, check.action), stack(name, check))))));
+                h('td', { class: 'wide' }, check.message ?? details(check), check.action && h('p', { class: 'next' }, check.action), stack(name, check))))));
 
 /** Returns what a check that passes has measured, such as "usable 84 GB". */
 const details = ({ details }) =>
@@ -53,11 +53,19 @@ const stack = (name, { details }) =>
         h('summary', {}, 'Where it hangs'),
         h('pre', { tabindex: '0' }, [details.stack].flat().join('\n')));
 
-const recentChanges = transitions =>
-    h('table', { id: 'changes' },
-        h('caption', {}, 'Recent changes'),
-        h('tbody', {}, transitions.slice(-20).reverse().map(change =>
+/** Returns the last changes for the overview, without the first result of each check. */
+export function lastChanges(changes) {
+    const last = changes?.transitions.filter(change => change.from !== 'unknown' || change.to !== 'healthy').slice(-5) ?? [];
+    return last.length > 0 && h('details', { id: 'last-changes' },
+        h('summary', {}, `The health of this node last changed ${ago(last.at(-1).time)}`),
+        recentChanges(null, last));
+}
+
+const recentChanges = (caption, transitions) =>
+    h('table', { id: 'changes', class: 'cards' },
+        caption && h('caption', {}, caption),
+        h('tbody', {}, transitions.reverse().map(change =>
             h('tr', {},
-                h('td', { class: 'soft' }, h('time', { datetime: change.time, title: change.time }, ago(change.time))),
+                h('td', { class: 'soft' }, h('time', { datetime: change.time, title: dateTime(change.time) }, ago(change.time))),
                 h('th', { scope: 'row' }, change.subject.replace('check:', '')),
-                h('td', {}, `${change.from} → ${change.to}`, change.reason && h('p', { class: 'soft' }, change.reason))))));
+                h('td', { class: 'wide' }, `${change.from} → ${change.to}`, change.reason && h('p', { class: 'soft' }, change.reason))))));

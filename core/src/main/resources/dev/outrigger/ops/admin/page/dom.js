@@ -10,7 +10,7 @@ export function h(tag, attributes = {}, ...children) {
         : document.createElement(tag);
     for (const [name, value] of Object.entries(attributes)) {
         if (name.startsWith('on')) {
-            element.addEventListener(name.slice(2), value);
+            element[name] = value;
         } else if (value !== false && value != null) {
             element.setAttribute(name, value === true ? '' : value);
         }
@@ -19,13 +19,22 @@ export function h(tag, attributes = {}, ...children) {
     if (SCRIPT.test(element.protocol)) {
         element.removeAttribute('href');
     }
-    element.append(...children.flat(3).filter(child => child != null && child !== false));
+    element.append(...children.flat(3).filter(child => child != null && child !== false && child !== ''));
     return element;
 }
 
-/** Shows elements in a container. */
+/** Shows elements in a container. Details stay open or closed, also if they move. */
 export function show(container, ...elements) {
     const wanted = elements.flat(3).filter(Boolean);
+    for (const details of wanted.flatMap(element => withDescendants(element, 'details[id]'))) {
+        details.open = document.getElementById(details.id)?.open ?? details.open;
+    }
+    replaceChanged(container, wanted);
+}
+
+const withDescendants = (element, selector) => [...(element.matches(selector) ? [element] : []), ...element.querySelectorAll(selector)];
+
+function replaceChanged(container, wanted) {
     wanted.forEach((element, i) => {
         const old = container.children[i];
         if (old) {
@@ -40,15 +49,17 @@ export function show(container, ...elements) {
 }
 
 function update(old, element) {
-    if (old.tagName === 'DETAILS' && old.id === element.id) {
-        element.open = old.open;
-    }
     if (old.isEqualNode(element)) {
+        // Buttons that look the same may act on other data now.
+        const buttons = withDescendants(element, 'button');
+        withDescendants(old, 'button').forEach((button, i) => {
+            button.onclick = buttons[i].onclick;
+        });
         return;
     }
     const sameBox = old.cloneNode(false).isEqualNode(element.cloneNode(false));
     if (sameBox && hasOnlyElements(old) && hasOnlyElements(element)) {
-        show(old, ...element.children);
+        replaceChanged(old, [...element.children]);
     } else {
         old.replaceWith(element);
     }

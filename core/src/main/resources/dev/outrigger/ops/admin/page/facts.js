@@ -1,16 +1,11 @@
 // What operators ask first: which member may be restarted, and how old are the backups?
 
 import { h } from './dom.js';
-import { ago, until } from './text.js';
 
-const BACKUPS = '#/backups';
-const PROOFS = { restore: 'a restore', reading: 'reading every byte' };
-
-export const facts = ({ status, safety, backups }) =>
+export const facts = state =>
     h('dl', { id: 'facts' },
-        fact('May be restarted', ...restart(status, safety)),
-        backups && fact('Last good backup', ...lastGood(backups)),
-        backups && fact('Last proven backup', ...lastProven(backups)));
+        fact('May be restarted', ...restart(state.status, state.safety)),
+        state.extension?.facts(state).map(each => fact(...each)));
 
 const fact = (name, value, note, link) =>
     h('div', {},
@@ -27,17 +22,4 @@ function restart({ cluster }, safety) {
     return safe.length === nodes.length
         ? ['Any member', 'one at a time']
         : [names(safe) || 'None now', `keep ${names(nodes.filter(node => node.answers && !node.restart_safe))} running`];
-}
-
-function lastGood({ backups, next_backup_at: next, latest_failure: failure, latest_failure_at: at }) {
-    const good = backups.find(backup => backup.status === 'completed');
-    const schedule = next ? `next ${until(next)}` : 'none is scheduled';
-    return [good ? `made ${ago(good.timestamp)}` : 'None', failure ? `${schedule}. The latest, ${ago(at)}, ${failure}` : schedule, BACKUPS];
-}
-
-function lastProven({ backups }) {
-    const proven = backups.find(backup => backup.proven_at); // The newest comes first.
-    return proven
-        ? [`made ${ago(proven.timestamp)}`, `“${proven.backup_id}”, tested ${ago(proven.proven_at)} by ${PROOFS[proven.proven_by]}`, BACKUPS]
-        : ['Never', 'no rehearsal yet', BACKUPS];
 }

@@ -1,10 +1,8 @@
 // Starts the page: reads the state of the node again and again, and shows the view that the address names.
 
 import { ADMIN, get } from './api.js';
-import * as backups from './backups.js';
 import * as checks from './checks.js';
 import { h, show } from './dom.js';
-import * as job from './job.js';
 import { sample } from './metrics.js';
 import * as overview from './overview.js';
 import { onVerdictChange, repeat } from './poll.js';
@@ -14,27 +12,33 @@ import * as threads from './threads.js';
 import { isRefused, signIn, signOut } from './token.js';
 import { verdict } from './verdict.js';
 
+/** The part of the page that is in the jar of backups, if the node has them. */
+const extension = document.body.dataset.backups === 'true' ? await import('./backups.js') : undefined;
+
 /**
- * The views by the first part of their address, such as #/backups. Each has a function render(state, argument), and may have a title for the
- * navigation, a function isHere(state), and documents(state, argument) that are read every few seconds while it is shown, unless it isManual.
+ * The views by the first part of their address, such as #/backups; the other parts are their arguments. Each has a function render(state, ...arguments).
+ * It may have a title for the navigation, a function isHere(state), and documents(state, ...arguments) that are read every few seconds while it is
+ * shown, unless it isManual. Its followUps(state) are documents that depend on those.
  */
-const VIEWS = { '': overview, checks, shards, threads, backups, job };
+const VIEWS = { '': overview, checks, shards, threads, ...extension?.views };
 
 /** The status is in the memory of the node. If it takes longer, the process hangs. */
 const PATIENCE_SECONDS = 4;
 
 /** What is known about the node. A document is undefined if its route does not exist, or refuses this caller. */
-const state = { routes: [], errors: {} };
+const state = { routes: [], errors: {}, extension };
 
-/** Reads documents into the state: { status: 'api/v1/status' }. */
+/** The path from which each document was asked last. */
+const paths = {};
+
+/** Reads documents into the state: { status: 'api/v1/status' }. An answer that comes after another path was asked for is dropped. */
 async function load(documents, seconds) {
     await Promise.all(Object.entries(documents).map(async ([name, path]) => {
-        try {
-            state[name] = await get(path, seconds);
-            delete state.errors[name];
-        } catch (error) {
-            state[name] = undefined;
-            state.errors[name] = error;
+        paths[name] = path;
+        const [answer] = await Promise.allSettled([get(path, seconds)]);
+        if (paths[name] === path) {
+            state[name] = answer.value;
+            state.errors[name] = answer.reason;
         }
     }));
     render();
@@ -50,37 +54,59 @@ async function refresh() {
     }
 }
 
-/** Reads what changes rarely. */
-async function refreshSlowly() {
+async function readRoutes() {
     if (state.routes.length === 0) {
-        const routes = await get('').then(root => root.routes).catch(() => []);
+        const routes = await get('', PATIENCE_SECONDS).then(root => root.routes).catch(() => []);
         const prefix = (routes[0]?.path ?? '/').length; // of the root itself, such as /ops/
         state.routes = routes.flatMap(route => route.methods.map(method => `${method} ${route.path.slice(prefix)}`));
     }
+}
+
+/** Reads what changes rarely. */
+async function refreshSlowly() {
+    await readRoutes();
     if (state.status) {
         const single = !state.status.cluster && state.routes.includes('GET cluster/restart-safety');
         await load({
             connections: 'health/cluster',
-            ...(state.routes.includes(`GET ${ADMIN}backups`) && { backups: `${ADMIN}backups` }),
+            ...extension?.documents(),
+            ...checks.history(state),
             ...(single && { safety: 'cluster/restart-safety' }),
         });
     }
 }
 
 function currentView() {
-    const [name, ...argument] = location.hash.replace(/^#\/?/, '').split('/');
-    return { name: VIEWS[name] ? name : '', argument: decodeURIComponent(argument.join('/')) };
+    const [name, ...parts] = location.hash.replace(/^#\/?/, '').split('/');
+    try {
+        return { name: Object.hasOwn(VIEWS, name) ? name : '', parts: parts.map(decodeURIComponent) };
+    } catch {
+        return { name: '', parts: [] };
+    }
 }
 
 async function refreshView() {
-    const { name, argument } = currentView();
+    const { name, parts } = currentView();
+    const documents = VIEWS[name].documents?.(state, ...parts) ?? {};
+    render();
     if (!isRefused(state) || name === 'checks') {
-        await load(VIEWS[name].documents?.(state, argument) ?? {});
+        await load(documents);
+        if (VIEWS[name].followUps) {
+            await load(VIEWS[name].followUps(state));
+        }
+    }
+}
+
+/** What was read for another job, backup or page must not be shown under this address. */
+function forgetOthers(documents = {}) {
+    for (const name of Object.keys(documents).filter(each => paths[each] !== documents[each])) {
+        state[name] = state.errors[name] = undefined;
     }
 }
 
 function render() {
-    const { name, argument } = currentView();
+    const { name, parts } = currentView();
+    forgetOthers(VIEWS[name].documents?.(state, ...parts));
     const { tone, title, reason } = verdict(state);
     const box = document.getElementById('verdict');
     box.className = name ? `${tone} compact` : tone;
@@ -90,7 +116,7 @@ function render() {
     show(document.getElementById('views'), Object.entries(VIEWS)
         .filter(([, view]) => view.title && isHere(view))
         .map(([path, view]) => h('a', { href: `#/${path}`, 'aria-current': path === name && 'page' }, view.title)));
-    const allowed = name !== 'job' && !isHere(VIEWS[name]) ? null : VIEWS[name].render(state, argument);
+    const allowed = isHere(VIEWS[name]) ? VIEWS[name].render(state, ...parts) : null;
     show(document.getElementById('view'), signIn(state, restart), allowed, signOut(state, restart));
 }
 
@@ -108,16 +134,21 @@ async function restart() {
 }
 
 addEventListener('hashchange', () => {
-    render();
     refreshView();
+    refreshSlowly();
 });
 
 await refresh();
+await readRoutes();
 repeat(2, refresh);
 repeat(30, refreshSlowly);
+if (VIEWS[currentView().name].isManual) {
+    refreshView();
+}
 repeat(3, () => VIEWS[currentView().name].isManual || refreshView());
-repeat(5, () => state.status && state.routes.includes('GET metrics') && sample().then(render));
+repeat(5, () => state.status && state.routes.includes('GET metrics') && sample(state.status.node_id).then(render));
 onVerdictChange(health => {
     state.health = health;
     refresh();
+    load(checks.history(state));
 });

@@ -12,7 +12,7 @@ export const pagesOfMembers = connections =>
         .map(client => [client.name, client.url]));
 
 export const members = ({ status: { cluster }, connections }) =>
-    h('table', { id: 'members' },
+    h('table', { id: 'members', class: 'cards' },
         h('caption', {}, 'Members'),
         h('thead', {}, h('tr', {}, ['Member', 'Health', 'Traffic', 'Shards', 'Restart'].map(name => h('th', { scope: 'col' }, name)))),
         h('tbody', {}, cluster.nodes.map(node => row(cluster, node, pagesOfMembers(connections)[node.address]))));
@@ -28,7 +28,7 @@ function row({ self, not_well }, node, page) {
         h('td', {}, word(!node.answers ? 'silent' : isAway ? 'unreachable' : isFine ? 'healthy' : node.health)),
         h('td', { class: node.ready === false && !isAway ? null : 'fine' }, isAway ? UNKNOWN : traffic(node)),
         h('td', {}, isAway ? UNKNOWN : shards(node, isFine)),
-        h('td', {}, isAway ? UNKNOWN : restart(node)));
+        h('td', { 'data-label': 'restart' }, isAway ? UNKNOWN : restart(node)));
 }
 
 const traffic = ({ ready }) => (ready == null ? UNKNOWN : ready ? 'ready' : 'not ready');

@@ -1,11 +1,28 @@
-// Samples metrics and keeps their history in this tab. The node keeps none.
+// Samples metrics and keeps their history in this browser, also over a reload. The node keeps none.
 
-import { request } from './api.js';
+import { request, token } from './api.js';
 import { bytes } from './text.js';
 
-const MAX_SAMPLES = 180;
+const MAX_AGE_MILLIS = 3600 * 1000;
 
 const number = value => value.toLocaleString('en', { maximumFractionDigits: value < 10 ? 2 : 0 });
+
+const percent = value => `${(value * 100).toFixed(1)} %`;
+
+/** Returns "Process CPU" for process_cpu_seconds_total. A word without a vowel is an abbreviation. */
+function titleOf(name) {
+    const words = name.replace(/(_seconds|_bytes)?(_total)?$/, '').split(/[_:]+/).map(word => (/^([^aeiouy]+|cpu|io)$/.test(word) ? word.toUpperCase() : word));
+    return words.join(' ').replace(/^./, first => first.toUpperCase());
+}
+
+/** The name of a metric ends with its unit. */
+function formatOf(name) {
+    if (name.endsWith('_seconds_total')) {
+        return percent; // seconds per second
+    }
+    const format = /_bytes(_total)?$/.test(name) ? bytes : value => number(value) + (name.endsWith('_seconds') ? ' s' : '');
+    return name.endsWith('_total') ? value => `${format(value)}/s` : format;
+}
 
 /** What is drawn. Each registry has its own names for the metrics of the JVM. A rate is the growth per second. */
 const SERIES = [
@@ -14,13 +31,13 @@ const SERIES = [
         title: 'Time in GC',
         names: ['jvm_gc_collection_seconds_sum', 'jvm_gc_pause_seconds_sum'],
         rate: true,
-        format: value => `${(value * 100).toFixed(1)} %`,
+        format: percent,
     },
     ...document.body.dataset.charts.split(' ').filter(Boolean).map(name => ({
-        title: name,
+        title: titleOf(name),
         names: [name],
         rate: name.endsWith('_total'),
-        format: name.endsWith('_total') ? value => `${number(value)} /s` : number,
+        format: formatOf(name),
     })),
 ].map(series => ({ ...series, points: [], last: null }));
 
@@ -30,11 +47,29 @@ const QUERY = SERIES.flatMap(series => series.names).map(name => `name[]=${name}
 export const history = () => SERIES.filter(series => series.points.length > 1);
 
 /** Asks the node for the current values. */
-export async function sample() {
+export async function sample(node) {
     const response = await request(`metrics?${QUERY}`, { headers: { Accept: 'text/plain' } }).catch(() => null);
-    if (response?.ok) {
-        const lines = (await response.text()).split('\n').filter(line => !line.startsWith('#'));
-        SERIES.forEach(series => add(series, lines));
+    const text = response?.ok ? await response.text().catch(() => '') : '';
+    const lines = text.split('\n').filter(line => !line.startsWith('#'));
+    for (const series of SERIES) {
+        withHistory(series, `outrigger ${location.pathname} ${node} ${series.names[0]}`, () => add(series, lines));
+    }
+}
+
+/** Continues the points of an earlier visit, and stores them. What needs a token is kept no longer than the tab. */
+function withHistory(series, key, change) {
+    const storage = () => (token.get() ? sessionStorage : localStorage);
+    try {
+        series.points = series.points.length > 0 ? series.points : [...JSON.parse(storage().getItem(key) ?? '[]')];
+    } catch {
+        // The chart begins now.
+    }
+    change();
+    series.points = series.points.filter(point => Math.abs(Date.now() - point?.time) < MAX_AGE_MILLIS);
+    try {
+        storage().setItem(key, JSON.stringify(series.points));
+    } catch {
+        // The storage is full or forbidden.
     }
 }
 
@@ -54,5 +89,4 @@ function add(series, lines) {
     }
     const value = series.rate ? Math.max(0, ((now.value - before.value) * 1000) / (now.time - before.time)) : now.value;
     series.points.push({ time: now.time, value });
-    series.points.splice(0, series.points.length - MAX_SAMPLES);
 }

@@ -1,6 +1,7 @@
 // The first view: what is wrong comes first, and what is well is folded away.
 
 import { chart } from './chart.js';
+import { lastChanges } from './checks.js';
 import { h } from './dom.js';
 import { facts } from './facts.js';
 import { members, pagesOfMembers } from './members.js';
@@ -16,9 +17,11 @@ export function render(state) {
     }
     return [
         problems(state),
+        state.status && state.extension?.note(state),
         state.status && facts(state),
         state.status?.cluster?.nodes.length > 1 && members(state),
-        history().length > 0 && h('div', { id: 'charts' }, history().map(chart)),
+        state.status && history().length > 0 && h('div', { id: 'charts' }, history().map(chart)),
+        state.status && lastChanges(state.changes),
         state.health && passingChecks(state.health),
     ];
 }

@@ -3,7 +3,7 @@
 import { ADMIN } from './api.js';
 import { h } from './dom.js';
 import { pagesOfMembers } from './members.js';
-import { count } from './text.js';
+import { count, dateTime, duration } from './text.js';
 
 /** More would push the rest from the first screen of a phone. */
 const SHOWN = 2;
@@ -28,21 +28,33 @@ function grouped(list) {
     const groups = new Map();
     for (const each of list) {
         const key = JSON.stringify([each.reason, each.message, each.action]);
-        const group = groups.get(key) ?? { ...each, members: [] };
+        const group = groups.get(key) ?? { ...each, members: [], problems: [] };
+        group.problems.push(each);
         group.members.push(each.member);
         groups.set(key, group);
     }
     return [...groups.values()];
 }
 
-function problem({ members, reason, message, action, link }, view) {
+function problem({ members, problems, reason, message, action, link }, view) {
     const names = members.filter(Boolean).join(', ');
     const subject = reason.match(/^(?:check:|gate:|(?=shards$))(.*)/)?.[1];
     return h('li', {},
         h('h2', {}, names && h('b', {}, `${names} `), subject ? `${subject}: ${message}` : message),
+        beginnings(problems),
         action && h('p', { class: 'next' }, members.length > 1 && 'For each: ', action,
             link && [' ', h('a', { href: link }, 'More')],
             view && [' ', h('a', { href: view.address }, view.name)]));
+}
+
+/** Tells since when a problem exists, for each member if they differ. The node says if it may be older than it knows. */
+function beginnings(problems) {
+    const known = problems.filter(each => each.since);
+    const isSame = known.length === problems.length
+        && known.every(each => each.since_exact === known[0].since_exact && Math.abs(new Date(each.since) - new Date(known[0].since)) < 5000);
+    return (isSame ? known.slice(0, 1) : known.slice(0, 3)).map(({ member, since, since_exact: isExact }) =>
+        h('p', { class: 'since' }, !isSame && `${member}: `, isExact ? 'since ' : 'at least since ',
+            h('time', { datetime: since }, dateTime(since)), ' ', h('span', { class: 'fit' }, `(${duration((Date.now() - new Date(since)) / 1000)})`)));
 }
 
 /** Returns the view that helps: that of the checks on the page of the member, or that of the backups. */

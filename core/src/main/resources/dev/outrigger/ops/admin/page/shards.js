@@ -1,4 +1,4 @@
-// The shards of this node: all of them as a map, and those that are not well as a list.
+// The shards of this node: all of them as a map, and in tables with their leaders and replicas, first those that are not well.
 
 import { h } from './dom.js';
 import { count } from './text.js';
@@ -8,16 +8,35 @@ export const title = 'Shards';
 
 export const isHere = ({ status, health }) => Boolean(status && health?.total_shards);
 
-const page = status => `health?shard_status=${status}&limit=100`;
+const PAGE = 100;
+const SAFETY = 'cluster/restart-safety';
+const UNKNOWN = '–';
 
-export const documents = ({ routes }) => ({
-    unavailable: page('unavailable'),
-    degraded: page('degraded'),
+const withStatus = status => `health?shard_status=${status}&limit=${PAGE}`;
+
+/** The address has the id after which the page begins. One shard more tells whether there is a next page. */
+export const documents = ({ routes }, after) => ({
+    unavailable: withStatus('unavailable'),
+    degraded: withStatus('degraded'),
+    listed: `health?limit=${PAGE + 1}&after=${/^\d{1,9}$/.test(after) ? after : -1}`,
     ...(routes.includes('GET cluster/summary') && { summary: 'cluster/summary' }),
 });
 
-export function render({ unavailable, degraded, summary, health }) {
-    const impaired = [...(unavailable?.shards ?? []), ...(degraded?.shards ?? [])];
+const impairedOf = ({ unavailable, degraded }) => [...(unavailable?.shards ?? []), ...(degraded?.shards ?? [])].slice(0, PAGE);
+
+const pageOf = ({ listed }) => (listed?.shards ?? []).slice(0, PAGE);
+
+export function followUps(state) {
+    const ids = [...impairedOf(state), ...pageOf(state)].map(shard => shard.id);
+    return ids.length > 0 && state.routes.includes(`GET ${SAFETY}`) ? { replicas: `${SAFETY}?shards=${ids}` } : {};
+}
+
+export function render(state, after) {
+    const { unavailable, degraded, listed, summary, health, errors } = state;
+    const page = pageOf(state);
+    const hasMore = listed?.shards?.length > PAGE;
+    const impaired = hasMore || after ? impairedOf(state) : []; // else the one page has them all
+    const replicas = new Map(state.replicas?.shards?.map(shard => [shard.id, shard]));
     const ids = summary?.shards ?? withoutCluster(health, unavailable, degraded);
     return [
         ids && h('figure', {},
@@ -26,20 +45,51 @@ export function render({ unavailable, degraded, summary, health }) {
         h('ul', { id: 'legend' },
             [['good', 'well'], ['warn', 'degraded'], ['bad', 'unavailable'], ['elsewhere', 'not on this node']]
                 .map(([tone, text]) => h('li', {}, h('span', { class: `word ${tone}` }, text)))),
-        impaired.length > 0 && list(impaired),
+        [errors.listed, errors.replicas].map(error => error && h('p', { class: 'note word bad' }, error.message)),
+        impaired.length > 0 && table('impaired', impaired.length < PAGE ? 'Not well' : `Not well: the first ${PAGE}`, impaired, replicas),
+        page.length > 0 && table('shards', hasMore || after ? `Shards ${page[0].id} to ${page.at(-1).id}` : 'Shards of this node', page, replicas),
+        (hasMore || after) && h('p', { class: 'bar' },
+            after && h('a', { href: '#/shards' }, 'First shards'),
+            hasMore && h('a', { href: `#/shards/${page.at(-1).id}` }, 'Next shards')),
     ];
 }
 
-const list = shards =>
-    h('table', { id: 'impaired' },
-        h('caption', {}, 'Not well'),
-        h('thead', {}, h('tr', {}, ['Shard', 'State', 'Leader', 'Applied'].map(name => h('th', { scope: 'col' }, name)))),
-        h('tbody', {}, shards.slice(0, 100).map(shard =>
-            h('tr', {},
-                h('th', { scope: 'row' }, shard.name ?? shard.id),
-                h('td', {}, word(shard.status === 'unavailable' ? 'error' : shard.status)),
-                h('td', {}, shard.is_leader ? 'this node' : 'not here'),
-                h('td', {}, shard.last_applied == null ? '–' : `${shard.last_applied} of ${shard.commit_index ?? '?'}`)))));
+const table = (id, caption, shards, replicas) =>
+    h('table', { id, class: 'cards shards' },
+        h('caption', {}, caption),
+        h('thead', {}, h('tr', {}, ['Shard', 'State', 'Leader', 'Replicas', 'Lag here'].map(name => h('th', { scope: 'col' }, name)))),
+        h('tbody', {}, shards.map(shard => row(shard, replicas.get(shard.id) ?? {}))));
+
+function row(shard, replicas) {
+    const isLeaderless = replicas.leadership === 'none';
+    return h('tr', { 'data-shard': shard.id },
+        h('th', { scope: 'row' }, shard.name ?? shard.id, shard.name && h('small', {}, ` #${shard.id}`)),
+        h('td', {}, word(shard.status === 'unavailable' ? 'error' : isLeaderless ? 'degraded' : shard.status)),
+        h('td', { 'data-label': 'leader' }, isLeaderless ? h('b', { class: 'no' }, 'none') : leader(shard, replicas)),
+        h('td', { 'data-label': 'replicas', class: 'wide' }, copies(replicas)),
+        h('td', { 'data-label': 'lag' }, lag(shard)));
+}
+
+function leader(shard, { leadership, leader }) {
+    if (leadership ? leadership === 'local' : shard.is_leader) {
+        return 'this node';
+    }
+    return leader ?? (leadership ? 'another node' : 'not this node');
+}
+
+function copies({ in_sync: inSync, behind, offline }) {
+    const all = inSync + behind + offline;
+    return all ? [`${inSync} of ${all} in sync`, behind && `${behind} behind`, offline && `${offline} offline`].filter(Boolean).join(', ') : UNKNOWN;
+}
+
+/** Returns how many committed entries of the log this node has not applied yet. */
+function lag({ commit_index: committed, last_applied: applied }) {
+    if (committed == null || applied == null) {
+        return UNKNOWN;
+    }
+    const entries = committed - applied;
+    return entries > 0 ? `${entries.toLocaleString('en')} ${entries === 1 ? 'entry' : 'entries'}` : 'none';
+}
 
 /** A single node has no summary. Its shards are those from 0 on, if all are open. */
 function withoutCluster(health, unavailable, degraded) {

@@ -23,8 +23,12 @@ export function ago(time) {
     return seconds < 60 ? 'just now' : `${Math.floor(seconds / size)} ${unit} ago`;
 }
 
-/** Returns a time in the time zone of the reader: "Dec 24, 3:07 AM". */
-export const dateTime = time => new Date(time).toLocaleString('en', { month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit' });
+const DATE_TIME = new Intl.DateTimeFormat('en', {
+    year: 'numeric', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23', timeZoneName: 'short',
+});
+
+/** Returns a time in the time zone of the reader, and names that zone: "Dec 24, 2026, 03:07:00 GMT+1". */
+export const dateTime = time => DATE_TIME.format(new Date(time));
 
 /** Returns in how long a time will be: "in 3 h". */
 export const until = time => `in ${duration(Math.max(0, (new Date(time) - Date.now()) / 1000))}`;

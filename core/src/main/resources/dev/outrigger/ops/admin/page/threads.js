@@ -1,6 +1,6 @@
 // The threads of the process, deadlocks first, and a recording of what it does.
 
-import { request } from './api.js';
+import { readAgain, request } from './api.js';
 import { h } from './dom.js';
 import { count } from './text.js';
 
@@ -38,9 +38,6 @@ const thread = ({ id, name, state, deadlocked, lock, stack }) =>
         h('summary', {}, name, ' ', h('span', { class: deadlocked ? 'word bad' : 'soft' }, deadlocked ? 'deadlocked' : state.replace('_', ' '))),
         lock && h('p', {}, `waits for ${lock}`),
         h('pre', { tabindex: '0' }, stack.join('\n') || 'no stack')));
-
-/** Shows the view as if it had just been opened. */
-const readAgain = () => dispatchEvent(new Event('hashchange'));
 
 function tell(runs, note) {
     Object.assign(recording, { runs, note });

@@ -1,5 +1,7 @@
 package dev.outrigger.example.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.deque.html.axecore.results.Rule;
 import com.deque.html.axecore.selenium.AxeBuilder;
 import dev.outrigger.testing.Programs;
@@ -101,6 +103,44 @@ public final class Browser implements AutoCloseable {
         await(() -> !text("#verdict h1").equals("Loading…"));
     }
 
+    /** Loads the page again, with the same view. */
+    public void reload() {
+        driver.navigate().refresh();
+    }
+
+    /** Shows times in another zone from now on. */
+    public void useTimeZone(String zone) {
+        driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+    }
+
+    /** Runs a script in the page, and returns its result as text. */
+    public String run(String script) {
+        return String.valueOf(driver.executeScript(script));
+    }
+
+    /** Returns how many elements a selector finds. */
+    public int count(String selector) {
+        return Integer.parseInt(String.valueOf(
+                driver.executeScript("return document.querySelectorAll(arguments[0]).length", selector)));
+    }
+
+    /** Clicks on the first element that a selector finds. */
+    public void clickOn(String selector) {
+        driver.findElement(By.cssSelector(selector)).click();
+    }
+
+    /** Checks that the view has no barriers and fits a phone and a desktop, and saves a screenshot of each. */
+    public void lookAt(String name) {
+        for (Screen screen : List.of(new Screen(360, 1_100, false), Screen.DESKTOP)) {
+            use(screen);
+            screenshot(name + "-" + screen);
+            assertThat(scrollsSideways())
+                    .as(name + " scrolls sideways at " + screen)
+                    .isFalse();
+        }
+        assertThat(barriers()).as(name).isEmpty();
+    }
+
     /** Waits until something is true. */
     public void await(Callable<Boolean> condition) {
         Awaitility.await()
@@ -126,8 +166,9 @@ public final class Browser implements AutoCloseable {
 
     /** Returns the link or the button with a text or an accessible name. */
     private WebElement element(String name) {
-        return driver.findElement(By.xpath(
-                "//*[self::a or self::button][normalize-space()='" + name + "' or @aria-label='" + name + "']"));
+        String within = count("dialog") > 0 ? "//dialog" : "";
+        return driver.findElement(By.xpath(within + "//*[self::a or self::button][normalize-space()='" + name
+                + "' or @aria-label='" + name + "']"));
     }
 
     /** Tells whether a link or a button can be clicked. */
@@ -154,10 +195,11 @@ public final class Browser implements AutoCloseable {
         return Duration.ofMillis(((Number) millis).longValue());
     }
 
-    /** Tells whether the page is wider than the screen. */
+    /** Tells whether the page is wider than the screen, or its dialog wider than its box. */
     public boolean scrollsSideways() {
-        return Boolean.TRUE.equals(driver.executeScript(
-                "return document.documentElement.scrollWidth > document.documentElement.clientWidth"));
+        return Boolean.TRUE.equals(
+                driver.executeScript(
+                        "return [...document.querySelectorAll('html, dialog')].some(box => box.scrollWidth > box.clientWidth)"));
     }
 
     /** Returns what the console says since the last call, violations of the content security policy included. */

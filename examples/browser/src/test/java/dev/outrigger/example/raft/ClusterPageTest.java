@@ -130,9 +130,33 @@ class ClusterPageTest {
     @Test
     void aStoppedMemberIsNamedWithWhatToDo() throws IOException {
         cluster.kill("n3");
-        assertFirstScreen("stopped-member", "n1", "n3", "no answer", "Start the member", "None now");
+        assertFirstScreen("stopped-member", "n1", "n3", "no answer", "since ", "Start the member", "None now");
+        assertThat(browser.text("#problems .since")).startsWith("since ");
         updateReadme();
         cluster.start("n3");
+    }
+
+    @Test
+    void jobsHaveTheirPartsBelowThemAndShardsTheirLeaders() {
+        browser.use(Screen.DESKTOP);
+        browser.open(cluster.ops("n1"));
+        browser.await(() -> browser.canClick("Backups"));
+        browser.click("Backups");
+        browser.await(() -> browser.text("#jobs").contains("Prove night"));
+        assertThat(browser.text("#jobs")).contains("Back up night").doesNotContain("shards", "Clean up");
+        browser.clickOn("#jobs summary");
+        Http.post(
+                cluster.ops("n1"),
+                "/api/v1/backups/night/verify",
+                "{\"location\":\"file://" + cluster.data("backups") + "\"}");
+        browser.await(() -> browser.text("#jobs").contains("Verify night"));
+        assertThat(browser.text("#jobs")).as("still open, a row further down").contains("Shards of ");
+        browser.lookAt("cluster-jobs");
+
+        browser.click("Shards");
+        browser.await(() -> browser.text("#shards").contains("3 of 3 in sync")
+                && browser.text("#shards").matches("(?s).* n[23] .*"));
+        browser.lookAt("cluster-shards");
     }
 
     /** Writes the image of the README if the property {@code readme.image} names its file. */
@@ -168,7 +192,11 @@ class ClusterPageTest {
         Path ballast = disk.resolve("ballast");
         run("dd", "if=/dev/zero", "of=" + ballast, "bs=64k"); // until the disk is full
         assertFirstScreen(
-                "full-disk", "n1", "n3 disk: the data directory cannot be written: No space", "Free space on the disk");
+                "full-disk",
+                "n1",
+                "n3 disk: the data directory cannot be written: No space",
+                "since ",
+                "Free space on the disk");
         Files.delete(ballast);
     }
 

@@ -1,0 +1,91 @@
+// What can be done with backups. Each action asks first, and then shows its job.
+
+import { ADMIN, send } from './api.js';
+import { identity, isNamedByNote, isOwn, may, path, properties, size, some } from './catalog.js';
+import { confirm } from './confirm.js';
+import { h } from './dom.js';
+import { follow, withDuration } from './job.js';
+import { restore } from './restore.js';
+import { bytes } from './text.js';
+
+/** @typedef {import('./catalog.js').Backup} Backup */
+/** @typedef {import('./catalog.js').State} State */
+/** @typedef {(backup: Backup, state: State) => void} Action */
+
+/**
+ * Returns the buttons of a backup; none if the caller may only read.
+ *
+ * @type {(backup: Backup, state: State) => Element[]}
+ */
+export function actions(backup, state) {
+    const isReadable = backup.status !== 'corrupt';
+    /** @type {(verb: string, act: Action, isPrimary?: boolean) => Element} */
+    const button = (verb, act, isPrimary) =>
+        h('button', { class: isPrimary && 'primary', 'aria-label': `${verb} ${backup.backup_id}`, onclick: () => act(backup, state) }, `${verb}…`);
+    return [
+        isReadable && may(state, 'POST', 'restore') && button('Restore', restore, isNamedByNote(backup, state.backups)),
+        isReadable && may(state, 'POST', 'backups/{id}/prove') && button('Prove', prove),
+        may(state, 'POST', 'backups/{id}/verify') && button('Verify', verify),
+        may(state, 'DELETE', 'backups/{id}') && button('Delete', remove),
+    ].filter(each => each !== false);
+}
+
+/** @type {(verb: string, backup: Backup, state: State, effects: Promise<string>, request: () => Promise<{ job_id: string }>) => void} */
+const ask = (verb, backup, state, effects, request) => confirm({
+    title: `${verb} ${backup.backup_id}?`,
+    about: properties(identity(backup, state)),
+    plan: async () => ({ effects: await effects, act: async () => follow(await request()) }),
+    name: backup.backup_id,
+    verb,
+});
+
+/** @type {Action} */
+const prove = (backup, state) => ask('Prove', backup, state,
+    withDuration(`This restores ${size(backup)} beside the live tables, reads them, and removes them again. Nothing is overwritten. `
+        + 'If the node cannot do that, it only verifies the backup.', 'prove'),
+    () => send('POST', path(backup, 'prove'), { location: backup.location }));
+
+/** @type {Action} */
+const verify = (backup, state) => ask('Verify', backup, state,
+    withDuration(`This reads the whole backup, ${size(backup)}, and compares its hashes. Nothing is overwritten.`, 'verify'),
+    () => send('POST', path(backup, 'verify'), { location: backup.location }));
+
+/** @type {Action} */
+function remove(backup, state) {
+    const tables = backup.tables.length > 0 ? `: ${some(backup.tables, 5)}` : '';
+    const warning = isNamedByNote(backup, state.backups) ? ' The note names this backup as one to restore.' : '';
+    ask('Delete', backup, state, withDuration(`This deletes ${size(backup)} for ever${tables}.${warning}`, 'gc'), () => send('DELETE', path(backup)));
+}
+
+/** @param {import('./catalog.js').Catalog} catalog */
+export function create(catalog) {
+    const [{ location }] = catalog.locations;
+    const there = catalog.backups.filter(backup => backup.location === location);
+    const last = there.find(backup => backup.status === 'completed' && isOwn(backup, catalog));
+    const effects = `This writes a new backup to ${location}. The node keeps working meanwhile, and nothing is overwritten.`
+        + (last ? ` The last backup has ${bytes(last.size_bytes)}.` : '');
+    confirm({
+        title: 'Back up all tables?',
+        plan: async () => ({
+            effects: await withDuration(effects, 'backup'),
+            act: async name => follow(await send('POST', `${ADMIN}backup?wait=0`, { backup_id: name, location })),
+        }),
+        refusal: name => refusal(name, there),
+        verb: 'Back up',
+    });
+}
+
+/**
+ * Returns why a backup cannot have a name. The node has the last word.
+ *
+ * @type {(name: string, backups: Backup[]) => string}
+ */
+function refusal(name, backups) {
+    if (!/^[a-z0-9][a-z0-9._-]{0,95}$/i.test(name) || name.includes('..')) {
+        return 'Use up to 96 letters, digits, hyphens, underscores and single dots, with a letter or a digit first';
+    }
+    if (/^(.*-)?cluster$/.test(name)) {
+        return 'The name “cluster” and names that end with “-cluster” are reserved';
+    }
+    return backups.some(backup => backup.backup_id === name) ? `There is already a backup named ${name}` : '';
+}

@@ -1,0 +1,121 @@
+// One backup: who made it, what is in it, and what is known about its condition. Its id and its location are in the address of the view.
+
+import { actions } from './actions.js';
+import { readAgain } from './api.js';
+import { advice, condition, identity, isSame, path, properties, provenAt } from './catalog.js';
+import { h } from './dom.js';
+import { note } from './summary.js';
+import { ago, bytes, count, dateTime } from './text.js';
+
+/** @typedef {import('./catalog.js').Backup} Backup */
+/** @typedef {import('./catalog.js').Reference} Reference */
+/** @typedef {import('./catalog.js').State} State */
+/** @typedef {{ name: string, status: string, error: string | null, metadata: { bytes: number } | null, shards: { bytes: number, raw_bytes: number }[] }} Table */
+
+/**
+ * The answer of GET /backups/{id}.
+ *
+ * @typedef {object} Details
+ * @property {{ timestamp: string, writer?: string, rule?: string | null, status: string, tables: Table[] }} manifest
+ * @property {{ verified_at: string, status: string, findings: { file: string, state: string }[] } | null} verification
+ * @property {string | null} retention
+ * @property {{ node: string, since: string }[]} restores
+ */
+
+const SHOWN = 100;
+
+/** The path of the backup whose tables are all shown. */
+let expanded = '';
+
+/** A manifest can have megabytes, and does not change. */
+export const isManual = true;
+
+/** @type {(state: State) => boolean} */
+export const isHere = state => Boolean(state.status);
+
+/** @type {(state: State, backup_id: string, location: string) => { backup: string }} */
+export const documents = (state, backup_id, location) => ({ backup: path({ backup_id, location }) });
+
+/** @type {(state: State, backup_id: string, location: string) => unknown} */
+export function render(state, backup_id, location) {
+    const { backup: details, backups: catalog, errors } = state;
+    // Without the list, the view would not know whose backup this is.
+    if ((!details && !errors.backup) || (!catalog && !errors.backups)) {
+        return h('p', { class: 'note' }, 'Asking for the backup…');
+    }
+    const reference = { backup_id, location };
+    const listed = catalog?.backups.find(each =>
+        isSame(each, reference) && (!details || Date.parse(each.timestamp ?? '') === Date.parse(details.manifest.timestamp)));
+    const backup = listed ?? (details && fromManifest(reference, details));
+    const mark = backup && advice(backup, catalog);
+    return [
+        h('section', { id: 'backup' },
+            h('h2', {}, `Backup ${backup_id} `, mark),
+            errors.backup && h('p', { class: 'word bad' }, backup?.error ?? errors.backup.message),
+            backup && properties({ ...identity(backup, state), ...conditions(backup, Boolean(listed), details) }),
+            h('p', { class: 'bar' }, backup && actions(backup, state), h('a', { href: '#/backups' }, 'All backups'))),
+        details?.verification?.status === 'damaged' && h('table', { id: 'findings' },
+            h('caption', {}, 'Damaged files'),
+            h('tbody', {}, details.verification.findings.slice(0, SHOWN).map(({ file, state }) =>
+                h('tr', {}, h('td', {}, file), h('td', { class: 'fit' }, state))))),
+        details && tables(details.manifest.tables, path(reference)),
+        mark && note(state),
+    ];
+}
+
+/** @type {(numbers: number[]) => number} */
+const sum = numbers => numbers.reduce((all, number) => all + number, 0);
+
+/** @type {(table: Table) => number} */
+const storedBytes = ({ shards, metadata }) => sum(shards.map(shard => shard.bytes)) + (metadata?.bytes ?? 0);
+
+/**
+ * Describes a backup that is not among those of the list.
+ *
+ * @type {(reference: Reference, details: Details) => Backup}
+ */
+const fromManifest = (reference, { manifest, verification }) => ({
+    ...reference,
+    timestamp: manifest.timestamp,
+    writer: manifest.writer ?? null,
+    tables: manifest.tables.filter(table => table.status === 'completed').map(table => table.name),
+    size_bytes: sum(manifest.tables.map(storedBytes)),
+    status: verification?.status === 'damaged' ? 'damaged' : manifest.status,
+    verified_at: verification?.verified_at,
+});
+
+/** @type {(backup: Backup, isListed: boolean, details?: Details) => Record<string, unknown>} */
+function conditions(backup, isListed, details) {
+    const proven = provenAt(backup);
+    return {
+        Size: backup.size_bytes != null && bytes(backup.size_bytes),
+        State: condition(backup),
+        Verified: backup.verified_at ? dateTime(backup.verified_at) : 'never',
+        Proven: proven ? `${dateTime(proven)}, by a restore` : isListed && 'never', // Only the list tells.
+        Retention: details?.retention,
+        'In use': details?.restores.map(({ node, since }) => `${node} began to restore it ${ago(since)}`).join('; '),
+    };
+}
+
+/** @type {(all: Table[], key: string) => unknown[]} */
+function tables(all, key) {
+    const failedFirst = [...all.filter(table => table.error), ...all.filter(table => !table.error)];
+    const shown = expanded === key ? failedFirst : failedFirst.slice(0, SHOWN);
+    const expand = () => {
+        expanded = key;
+        readAgain();
+    };
+    return [
+        h('table', { id: 'tables' },
+            h('caption', {}, count(all.length, 'table')),
+            h('thead', {}, h('tr', {}, ['Table', 'Shards', 'Stored', 'Restored'].map(name => h('th', { scope: 'col' }, name)))),
+            h('tbody', {}, shown.map(table =>
+                h('tr', {},
+                    h('th', { scope: 'row' }, table.name),
+                    table.error
+                        ? h('td', { colspan: 3 }, h('p', { class: 'word bad' }, `failed: ${table.error}`))
+                        : [table.shards.length.toLocaleString('en'), bytes(storedBytes(table)), bytes(sum(table.shards.map(shard => shard.raw_bytes)))]
+                            .map(text => h('td', { class: 'fit' }, text)))))),
+        shown.length < all.length && h('p', { class: 'note' }, h('button', { class: 'link', onclick: expand }, 'Show all tables')),
+    ];
+}

@@ -1,0 +1,151 @@
+// What the node tells about backups, and whose each one is. Every view says that in the same words.
+
+import { ADMIN } from './api.js';
+import { h } from './dom.js';
+import { ago, bytes, count, dateTime } from './text.js';
+
+/**
+ * An id names a backup only together with its location.
+ *
+ * @typedef {{ backup_id: string, location: string }} Reference
+ */
+
+/**
+ * If the manifest is unreadable, there is no time, no size, no writer and no table. Backups of the first release have no writer.
+ *
+ * @typedef {object} Properties
+ * @property {string | null} timestamp
+ * @property {string | null} writer
+ * @property {string[]} tables
+ * @property {number | null} size_bytes
+ * @property {string} status
+ * @property {string | null} [verified_at]
+ * @property {string | null} [proven_at]
+ * @property {string | null} [proven_by]
+ * @property {string} [error]
+ * @property {{ job_id: string | null }[]} [restores]
+ * @typedef {Reference & Properties} Backup
+ */
+
+/**
+ * The answer of GET /backups.
+ *
+ * @typedef {object} Catalog
+ * @property {Backup[]} backups the newest first
+ * @property {boolean} truncated
+ * @property {{ location: string, error: string | null }[]} locations
+ * @property {string} writer that of this node
+ * @property {{ message: string, since: string, backups: (Reference & { timestamp: string })[] }} [replacement]
+ * @property {string | null} next_backup_at
+ * @property {string} [latest_failure]
+ * @property {string} [latest_failure_at]
+ * @property {string} [latest_failure_location]
+ */
+
+/**
+ * What the page knows. A document is undefined until the node has answered, and while it fails.
+ *
+ * @typedef {object} State
+ * @property {string[]} routes
+ * @property {Record<string, Error | undefined>} errors
+ * @property {{ may_write: boolean, cluster: { members: number } | null }} [status]
+ * @property {Catalog} [backups]
+ * @property {import('./backup.js').Details} [backup]
+ * @property {import('./job.js').Job} [job]
+ * @property {{ jobs: import('./job.js').Job[] }} [jobs]
+ * @property {{ jobs: import('./job.js').Job[] }} [background]
+ */
+
+/** @type {Record<string, string[]>} */
+const STATES = { completed: ['good', 'complete'], partial: ['warn', 'partial'], damaged: ['bad', 'damaged'], corrupt: ['bad', 'unreadable'] };
+
+/** @type {(one: Reference, other: Reference) => boolean} */
+export const isSame = (one, other) => one.backup_id === other.backup_id && one.location === other.location;
+
+/** @type {(backup: Reference, action?: string) => string} */
+export const path = (backup, action) =>
+    `${ADMIN}backups/${encodeURIComponent(backup.backup_id)}${action ? `/${action}` : `?location=${encodeURIComponent(backup.location)}`}`;
+
+/** @type {(backup: Reference) => string} */
+export const address = backup => `#/backup/${encodeURIComponent(backup.backup_id)}/${encodeURIComponent(backup.location)}`;
+
+/** @type {(backup: Reference) => Element} */
+export const link = backup => h('a', { href: address(backup) }, backup.backup_id);
+
+/** @type {(state: State, method: string, route: string) => boolean} */
+export const may = ({ status, routes }, method, route) => Boolean(status?.may_write) && routes.includes(`${method} ${ADMIN}${route}`);
+
+/** @type {(backup: Backup, catalog?: Catalog) => boolean} */
+export const isOwn = (backup, catalog) => backup.writer != null && backup.writer === catalog?.writer;
+
+/** @type {(backup: Reference, catalog?: Catalog) => boolean} */
+export const isNamedByNote = (backup, catalog) => Boolean(catalog?.replacement?.backups.some(named => isSame(named, backup)));
+
+/**
+ * Tells whether a backup was made since this node is new and waits for a restore. Then it does not have the data that was lost.
+ *
+ * @type {(backup: Backup, catalog?: Catalog) => boolean}
+ */
+export const isAfterLoss = (backup, catalog) =>
+    Boolean(catalog?.replacement && backup.timestamp && Date.parse(backup.timestamp) >= Date.parse(catalog.replacement.since))
+    && !isNamedByNote(backup, catalog);
+
+/**
+ * Returns when a rehearsal has restored the backup. The API counts reading it as a proof too, and the page does not.
+ *
+ * @type {(backup: Backup) => string | null | undefined}
+ */
+export const provenAt = backup => (backup.proven_by === 'restore' ? backup.proven_at : null);
+
+/** @type {(tone: string, text: string) => Element} */
+const mark = (tone, text) => h('span', { class: `mark ${tone}` }, text);
+
+/** @type {(backup: Backup, catalog?: Catalog) => Element | false} */
+export const advice = (backup, catalog) =>
+    (isNamedByNote(backup, catalog) && mark('advice', 'named in the note'))
+    || (isAfterLoss(backup, catalog) && mark('warn', 'may lack the older data'));
+
+/** @type {(backup: Backup, state: State) => (Element | string | undefined)[]} */
+export function writer(backup, { backups: catalog, status }) {
+    if (backup.writer == null) {
+        return [mark('unknown', 'unknown writer')];
+    }
+    const whose = isOwn(backup, catalog) ? h('b', {}, (status?.cluster?.members ?? 1) > 1 ? 'this cluster' : 'this node') : mark('unknown', 'another writer');
+    return [catalog && whose, ' ', backup.writer];
+}
+
+/** @type {(backup: Backup) => Element} */
+export function condition({ status }) {
+    const [tone, text] = STATES[status] ?? ['unknown', status];
+    return h('span', { class: `word ${tone}` }, text);
+}
+
+/** @type {(backup: Backup) => string} */
+export const size = backup => (backup.size_bytes == null ? 'an unknown number of bytes' : bytes(backup.size_bytes));
+
+/** @type {(backup: Backup) => string} */
+export const made = ({ timestamp }) => (timestamp ? `${dateTime(timestamp)} (${ago(timestamp)})` : 'not known');
+
+/**
+ * Returns "a, b", or "a, b, c and 997 more".
+ *
+ * @type {(names: string[], shown?: number) => string}
+ */
+export const some = (names, shown = 3) =>
+    (names.length > shown + 1 ? `${names.slice(0, shown).join(', ')} and ${count(names.length - shown, 'more table')}` : names.join(', '));
+
+/**
+ * Returns a list of names and values. Leaves out those without a value.
+ *
+ * @type {(rows: Record<string, unknown>) => Element}
+ */
+export const properties = rows =>
+    h('dl', { class: 'properties' }, Object.entries(rows).filter(([, value]) => value).map(([name, value]) =>
+        h('div', {}, h('dt', {}, name), h('dd', {}, value))));
+
+/**
+ * Returns what tells one backup from another.
+ *
+ * @type {(backup: Backup, state: State) => Record<string, unknown>}
+ */
+export const identity = (backup, state) => ({ Made: made(backup), Writer: writer(backup, state), Location: backup.location });

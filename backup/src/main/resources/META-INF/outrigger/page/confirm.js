@@ -1,0 +1,123 @@
+// Asks before something is changed. Whoever confirms types the name of what is changed, or of what is made.
+
+import { h } from './dom.js';
+
+/**
+ * What will happen, and the function that does exactly this. They come together, so the dialog cannot show one plan and carry out another.
+ *
+ * @typedef {object} Plan
+ * @property {string} effects
+ * @property {(name: string, changed: () => void) => Promise<void>} [act] gets the typed name; what it throws is shown, and the dialog stays.
+ *     Without it, there is nothing to confirm.
+ */
+
+/**
+ * @typedef {object} Question
+ * @property {string} title
+ * @property {unknown} [about] elements above the effects
+ * @property {(changed: () => void) => Element} [choice] returns inputs, which call the function after each change
+ * @property {() => Promise<Plan>} plan is called at first, and after the choice has changed
+ * @property {string} [name] what has to be typed; if it is not given, a new name
+ * @property {(name: string) => string} [refusal] returns why a new name cannot be used; an empty text if it can
+ * @property {string} verb the text of the button
+ */
+
+const ASKING = 'Asking the node what this means…';
+
+/**
+ * Shows a dialog.
+ *
+ * @param {Question} question
+ */
+export function confirm({ title, about, choice, plan, name, refusal = () => '', verb }) {
+    /** @type {Plan | undefined} The plan of the current choice. */
+    let current;
+    let changes = 0;
+    let isPlanning = false;
+
+    const text = h('p', { id: 'effects', role: 'status' });
+    const problem = /** @type {HTMLElement} */ (h('p', { class: 'word bad', role: 'alert', hidden: true }));
+    const input = /** @type {HTMLInputElement} */ (
+        h('input', { id: 'confirmed-name', autocomplete: 'off', spellcheck: 'false', autocapitalize: 'off' }));
+    const button = /** @type {HTMLButtonElement} */ (h('button', { class: 'primary' }, verb));
+    // Disabled while the request is on its way.
+    const fields = /** @type {HTMLFieldSetElement} */ (h('fieldset', {},
+        h('h2', { id: 'question', tabindex: '-1', autofocus: Boolean(choice) }, title),
+        about,
+        choice?.(changed),
+        text,
+        h('label', { for: 'confirmed-name' }, name ? ['Type ', h('b', {}, name), ' to confirm'] : 'Name of the new backup, such as before-upgrade'),
+        input,
+        problem,
+        h('p', { class: 'bar' }, button, h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'))));
+    const dialog = /** @type {HTMLDialogElement} */ (
+        h('dialog', { 'aria-labelledby': 'question', 'aria-describedby': 'effects' }, h('form', { method: 'dialog' }, fields)));
+
+    /** @param {unknown} reason a text or an error */
+    function explain(reason) {
+        problem.textContent = reason instanceof Error ? reason.message : String(reason);
+        problem.hidden = !problem.textContent;
+    }
+
+    function check() {
+        button.disabled = !current?.act || (name ? input.value !== name : !input.value || Boolean(refusal(input.value)));
+    }
+
+    function changed() {
+        changes++;
+        current = undefined;
+        text.textContent = ASKING;
+        explain('');
+        check();
+        if (!isPlanning) {
+            replan();
+        }
+    }
+
+    /** Asks the node one question at a time, and drops the answer if the choice has changed meanwhile. */
+    async function replan() {
+        isPlanning = true;
+        const asked = changes;
+        const [answer] = await Promise.allSettled([plan()]);
+        isPlanning = false;
+        if (asked !== changes) {
+            if (dialog.open) {
+                replan();
+            }
+        } else if (answer.status === 'fulfilled') {
+            current = answer.value;
+            text.textContent = current.effects;
+            check();
+        } else {
+            text.textContent = 'This cannot be done now.';
+            explain(answer.reason);
+        }
+    }
+
+    input.addEventListener('input', () => {
+        if (!name) {
+            explain(input.value && refusal(input.value));
+        }
+        check();
+    });
+    dialog.addEventListener('close', () => dialog.remove());
+    // Escape would hide the dialog, but not stop the request.
+    dialog.addEventListener('cancel', event => fields.disabled && event.preventDefault());
+    dialog.addEventListener('submit', async event => {
+        event.preventDefault();
+        if (button.disabled || fields.disabled) {
+            return;
+        }
+        fields.disabled = true;
+        try {
+            await current?.act?.(input.value, changed);
+            dialog.close();
+        } catch (error) {
+            explain(error);
+        }
+        fields.disabled = false;
+    });
+    document.body.append(dialog);
+    dialog.showModal();
+    changed();
+}

@@ -1,0 +1,89 @@
+// What the overview says about backups: the note of a node that may replace another one, and the last good and the last proven backup.
+
+import { ADMIN, readAgain, send } from './api.js';
+import { address, isOwn, link, may, provenAt, size } from './catalog.js';
+import { confirm } from './confirm.js';
+import { h } from './dom.js';
+import { ago, dateTime, until } from './text.js';
+
+/** @typedef {import('./catalog.js').Catalog} Catalog */
+/** @typedef {import('./catalog.js').State} State */
+
+const ALL = '#/backups';
+
+/**
+ * Returns the note, if there is one. It is no problem: a new node may as well share its location with others.
+ *
+ * @type {(state: State) => Element | undefined}
+ */
+export function note(state) {
+    const replacement = state.backups?.replacement;
+    return replacement && h('section', { id: 'replacement', class: 'callout advice', 'aria-labelledby': 'replacement-title' },
+        h('h2', { id: 'replacement-title' }, 'Note: this node is new, and there are older backups'),
+        h('p', {}, replacement.message),
+        h('ul', {}, replacement.backups.map(backup =>
+            h('li', { class: 'next' }, link(backup), h('span', { class: 'soft' }, ` of ${dateTime(backup.timestamp)}`)))),
+        may(state, 'DELETE', 'replacement') && h('p', {}, h('button', { class: 'link', onclick: dismiss }, 'Dismiss the note…')));
+}
+
+const dismiss = () => confirm({
+    title: 'Dismiss the note?',
+    plan: async () => ({
+        effects: 'Do this if this node replaces no other, or if you do not need the older data. Nothing is restored, and the note does not come back. '
+            + 'Until now, retention rules keep the last good backups that the writer of this node made before the node was new. '
+            + 'This releases them: from now on the rules may delete them, even if all newer backups are empty. Backups of other writers stay.',
+        act: async () => {
+            await send('DELETE', `${ADMIN}replacement`);
+            readAgain();
+        },
+    }),
+    name: 'dismiss',
+    verb: 'Dismiss',
+});
+
+/**
+ * Returns name, value, remark and link of each fact. Only backups of this node's writer count. A phone shows no remarks.
+ *
+ * @type {(state: State) => string[][]}
+ */
+export const facts = ({ backups: catalog }) =>
+    (catalog ? [['Last good backup', ...lastGood(catalog)], ['Last proven backup', ...lastProven(catalog)]] : []);
+
+/**
+ * Returns what is said instead of "None" if the list does not have all backups.
+ *
+ * @type {(catalog: Catalog) => string | false}
+ */
+const doubt = ({ locations, truncated, backups }) =>
+    (locations.some(location => location.error) && 'Not known') || (truncated && `None of the newest ${backups.length}`);
+
+/** @type {(catalog: Catalog) => string[]} */
+function lastGood(catalog) {
+    const { backups, next_backup_at: next, latest_failure: failure, latest_failure_at: at } = catalog;
+    const schedule = (next ? `Next ${until(next)}.` : 'None is scheduled.') + (failure ? ` The latest, ${ago(at)}, ${failure}` : '');
+    if (catalog.replacement) {
+        return ['See the note', `What this new node has backed up may lack the older data. ${schedule}`, ALL];
+    }
+    const good = backups.filter(backup => backup.status === 'completed');
+    const own = good.find(backup => isOwn(backup, catalog));
+    if (own) {
+        return [`made ${ago(own.timestamp)}`, `${size(own)}. ${schedule}`, address(own)];
+    }
+    const other = good[0] ? `One of ${good[0].writer ? 'another' : 'an unknown'} writer was made ${ago(good[0].timestamp)}. ` : '';
+    return [doubt(catalog) || (other ? 'None of this writer' : 'None'), other + schedule, ALL];
+}
+
+/** @type {(catalog: Catalog) => string[]} */
+function lastProven(catalog) {
+    if (catalog.replacement) {
+        return ['See the note', 'A proof does not tell whether a backup has the older data.', ALL];
+    }
+    const own = catalog.backups.filter(backup => isOwn(backup, catalog));
+    const proven = own.find(provenAt);
+    if (proven) {
+        return [`made ${ago(proven.timestamp)}`, `A rehearsal restored it ${ago(provenAt(proven))}.`, address(proven)];
+    }
+    const verified = own.find(backup => backup.status === 'completed' && backup.verified_at);
+    const remark = verified ? `One was verified ${ago(verified.verified_at)}, but not restored.` : 'No rehearsal has restored one.';
+    return [doubt(catalog) || 'None', remark, ALL];
+}

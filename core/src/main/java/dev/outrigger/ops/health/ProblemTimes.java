@@ -1,0 +1,157 @@
+package dev.outrigger.ops.health;
+
+import dev.outrigger.cluster.internal.ClusterHealth;
+import dev.outrigger.cluster.internal.MemberHealth;
+import dev.outrigger.cluster.internal.MemberProblem;
+import dev.outrigger.cluster.internal.MemberProblem.Since;
+import dev.outrigger.cluster.internal.MemberRow;
+import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.CheckReport;
+import dev.outrigger.health.internal.CheckStatus;
+import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.HealthReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Remembers since when each problem exists. A time is exact if this node saw the subject without the problem just before. Otherwise the problem
+ * may be older: it was there when this process started, or its member does not tell. Safe for use by any thread.
+ */
+public final class ProblemTimes {
+
+    /** If the cluster was not looked at for longer, this process has paused, and a member may have gone at any time in between. */
+    private static final Duration MAX_GAP = Duration.ofSeconds(10);
+
+    private final HealthMonitor monitor;
+    private final InstantSource clock;
+
+    /** The problems of this node, by {@link #key}. Replaced by one publishing thread after the other. */
+    private volatile Map<String, Since> own = Map.of();
+
+    /** Used by one publishing thread after the other. */
+    private HealthReport lastReport;
+
+    /** The problems for which no member tells a time. Replaced by the thread that observes the cluster. */
+    private volatile Map<String, Since> observed = Map.of();
+
+    /** The members that were there at the last observation. Used by the thread that observes the cluster. */
+    private Set<String> present = Set.of();
+
+    /** Used by the thread that observes the cluster. */
+    private Instant observedAt = Instant.EPOCH;
+
+    private ProblemTimes(HealthMonitor monitor, InstantSource clock) {
+        this.monitor = monitor;
+        this.clock = clock;
+        this.lastReport = monitor.report();
+    }
+
+    /** Returns the times of a monitor's problems, and subscribes them to its reports. Call it before other listeners that use the times are added. */
+    public static ProblemTimes of(HealthMonitor monitor, InstantSource clock) {
+        ProblemTimes times = new ProblemTimes(monitor, clock);
+        monitor.addListener(times::onReport);
+        return times;
+    }
+
+    private void onReport(HealthReport report) {
+        Map<String, Since> next = new HashMap<>();
+        for (String reason : MemberProblem.reasons(report)) {
+            String key = key(report, reason);
+            Since known = own.get(key);
+            next.put(key, known != null ? known : new Since(report.time(), wasKnown(reason)));
+        }
+        own = next;
+        lastReport = report;
+    }
+
+    /** A check that fails has another problem than when it was degraded, and so have shards that keep the node from being ready. */
+    private static String key(HealthReport report, String reason) {
+        CheckStatus status = statusOf(report, reason);
+        boolean severe =
+                reason.equals(BuiltInReason.SHARDS.label()) ? !report.shards().ruleHolds() : status.isFailing();
+        return severe + reason;
+    }
+
+    /** Returns the status of the check that a reason names; healthy if it names none. */
+    private static CheckStatus statusOf(HealthReport report, String reason) {
+        for (CheckReport check : report.checks()) {
+            if (reason.equals("check:" + check.name())) {
+                return check.status();
+            }
+        }
+        return CheckStatus.HEALTHY;
+    }
+
+    /** Tells whether the last report knew the state of what a reason names. */
+    private boolean wasKnown(String reason) {
+        if (reason.equals(BuiltInReason.SHARDS.label())) {
+            return lastReport.started() && lastReport.shards().counts().isPresent();
+        }
+        return reason.equals(BuiltInReason.STARTING.label())
+                || (lastReport.started() && statusOf(lastReport, reason) != CheckStatus.UNKNOWN);
+    }
+
+    /** Returns the problems of this node, with their times. */
+    List<MemberProblem> own(HealthReport report) {
+        List<MemberProblem> problems = new ArrayList<>();
+        for (MemberProblem problem : MemberProblem.in(report)) {
+            problems.add(problem.withSince(Optional.ofNullable(own.get(key(report, problem.reason())))));
+        }
+        return problems;
+    }
+
+    /** Notes the problems of the cluster. Called about once a second, by one thread at a time. */
+    public void observe(ClusterHealth cluster, boolean leaveHasFailed) {
+        Instant now = clock.instant();
+        boolean recent = Duration.between(observedAt, now).abs().compareTo(MAX_GAP) <= 0;
+        Set<String> there = presentIn(cluster);
+        Map<String, Since> next = new HashMap<>();
+        HealthReport report = monitor.report();
+        for (StatusProblems.Entry entry :
+                StatusProblems.of(own(report), report, "", Optional.of(cluster), leaveHasFailed)) {
+            String member = entry.member().orElse("");
+            boolean hasJustGone = recent && present.contains(member) && !there.contains(member);
+            next.put(entry.key(), observed.getOrDefault(entry.key(), new Since(now, hasJustGone && entry.isAbsence())));
+        }
+        observed = next;
+        present = there;
+        observedAt = now;
+    }
+
+    /** Returns the members that are not away, and have told their health. One that was not asked yet counts as answering, and has not. */
+    private static Set<String> presentIn(ClusterHealth cluster) {
+        Set<String> there = new HashSet<>();
+        for (MemberRow row : cluster.rows()) {
+            if (row.summary().isPresent()) {
+                there.add(row.address());
+            }
+        }
+        for (MemberHealth member : cluster.problems()) {
+            if (member.isAway()) {
+                there.remove(member.address());
+            }
+        }
+        return there;
+    }
+
+    /** Returns a problem with its time, if one is known. */
+    MemberProblem dated(StatusProblems.Entry entry) {
+        MemberProblem problem = entry.problem();
+        if (problem.since().isPresent()) {
+            return problem;
+        }
+        boolean isStalled = problem.reason().equals(BuiltInReason.MONITOR_STALLED.label());
+        return problem.withSince(Optional.ofNullable(
+                isStalled
+                        ? new Since(clock.instant().minusNanos(monitor.nanosSinceHeartbeat()), true)
+                        : observed.get(entry.key())));
+    }
+}

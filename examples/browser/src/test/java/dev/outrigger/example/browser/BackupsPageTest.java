@@ -1,0 +1,367 @@
+package dev.outrigger.example.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.outrigger.backup.Backups;
+import dev.outrigger.backup.directory.DirectoryTables;
+import dev.outrigger.http.Permission;
+import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.netty.OpsSidecarBuilder;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The views of backups, on a node with two locations whose tables are directories with one file. */
+@Tag("slow")
+class BackupsPageTest {
+
+    private static final String LONG_WRITER = "orders-eu-central-1-replica-1e92fe15-41e7-4931-8b75-32ec3a7ab732";
+    private static final String SCHEDULED = "auto-20261227T070000Z-5f3a9c1e";
+
+    /** Notes the body of each restore, and holds back the answers to dry runs while {@code isHeld} is set. */
+    private static final String SPY = """
+            const fetch = window.fetch;
+            Object.assign(window, { restores: [], held: [], isHeld: false });
+            window.fetch = async (url, options) => {
+                if (url.pathname.endsWith('/restore') && !url.search) {
+                    restores.push(options.body);
+                }
+                const response = await fetch(url, options);
+                if (url.search.includes('dry_run') && isHeld) {
+                    await new Promise(resolve => held.push(resolve));
+                }
+                return response;
+            };
+            """;
+
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static Browser browser;
+
+    @TempDir
+    Path directory;
+
+    private DirectoryTables tables;
+    private OpsSidecar sidecar;
+
+    @BeforeAll
+    static void startBrowser() {
+        browser = Browser.start();
+        browser.useTimeZone("Asia/Kolkata");
+    }
+
+    @AfterAll
+    static void stopBrowser() {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @AfterEach
+    void checkAndStop() throws IOException {
+        stop();
+        assertThat(browser.consoleMessages()).noneMatch(message -> message.contains("Uncaught"));
+    }
+
+    private void stop() throws IOException {
+        if (sidecar != null) {
+            sidecar.close();
+            tables.close();
+        }
+    }
+
+    /** Starts the node, or starts it again with the same state. */
+    private void start(String writer, Consumer<OpsSidecarBuilder> more) throws IOException {
+        stop();
+        tables = DirectoryTables.builder(Files.createDirectories(directory.resolve("data")), table -> {}, table -> {})
+                .fingerprint(table -> Files.readString(table.resolve("file")))
+                .open();
+        Backups backups = Backups.builder("node-1", "store", "1.0", tables, tables, directory.resolve("state"))
+                .writer(writer)
+                .root(location("near"))
+                .root(location("far"))
+                .open();
+        OpsSidecarBuilder builder = OpsSidecar.builder("node-1")
+                .listen("127.0.0.1", 0)
+                .drainDelay(Duration.ZERO)
+                .install(backups);
+        more.accept(builder);
+        sidecar = builder.start();
+    }
+
+    private void start(String writer) throws IOException {
+        start(writer, builder -> {});
+    }
+
+    private String location(String name) throws IOException {
+        return "file://" + Files.createDirectories(directory.resolve(name));
+    }
+
+    private void write(String content, String... names) throws IOException {
+        for (String name : names) {
+            Files.writeString(
+                    Files.createDirectories(directory.resolve("data/" + name)).resolve("file"), content);
+        }
+    }
+
+    private Path file(String table) {
+        return directory.resolve("data/" + table + "/file");
+    }
+
+    private String send(String method, String path, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + sidecar.address().getPort() + "/api/v1" + path))
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
+    }
+
+    private void backUp(String id, String location) throws Exception {
+        assertThat(send(
+                        "POST",
+                        "/backup",
+                        "{\"backup_id\":\"" + id + "\",\"location\":\"" + location(location) + "\"}"))
+                .contains("\"status\":\"completed\"}");
+    }
+
+    private Path manifest(String id) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("near"))) {
+            return files.filter(file -> file.getFileName().toString().startsWith(id + "-cluster"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private void open(String view, String selector) {
+        browser.use(Screen.DESKTOP);
+        browser.open(sidecar.address().getPort());
+        browser.run(SPY + "location.hash = '" + view + "'");
+        browser.await(() -> browser.count(selector) > 0);
+    }
+
+    private static String row(String id) {
+        return "[data-backup='" + id + "']";
+    }
+
+    private void awaitText(String selector, String text) {
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(browser.text(selector)).contains(text));
+    }
+
+    private void restore() {
+        browser.await(() -> browser.canClick("Restore"));
+        browser.click("Restore");
+        awaitText("#job", "completed");
+    }
+
+    @Test
+    void aBackupSaysWhoseItIsAndOnlyOwnOnesCount() throws Exception {
+        write("old", "orders", "users");
+        start(LONG_WRITER);
+        backUp("first-release", "near");
+        backUp("garbled", "near");
+        backUp(SCHEDULED, "near");
+        Path old = manifest("first-release");
+        Files.writeString(old, Files.readString(old).replaceFirst("\"writer\":.*?\"product\"", "\"product\""));
+        Files.writeString(manifest("garbled"), "{");
+        start("node-1");
+
+        open("#/", "#facts a");
+        assertThat(browser.text("#facts")).contains("None of this writer", "One of another writer was made");
+        browser.click("Backups");
+        awaitText(row(SCHEDULED), "another writer " + LONG_WRITER);
+        assertThat(browser.text(row(SCHEDULED))).contains(location("near"), "orders, users");
+        assertThat(browser.text(row("first-release"))).contains("unknown writer");
+        assertThat(browser.text(row("garbled")))
+                .contains("unreadable", "Delete")
+                .doesNotContain("Restore", " ago");
+        browser.lookAt("backups-of-others");
+
+        browser.click("Restore " + SCHEDULED);
+        awaitText("#effects", "GMT+5:30");
+        assertThat(browser.text("dialog")).contains("Another writer has made this backup", LONG_WRITER);
+        browser.lookAt("restore-of-another-writer");
+        browser.click("Cancel");
+
+        browser.click(SCHEDULED);
+        awaitText("#tables", "users");
+        browser.reload();
+        awaitText("#backup", "another writer " + LONG_WRITER);
+        browser.lookAt("backup");
+        browser.click("All backups");
+        browser.await(() -> browser.canClick("garbled"));
+        browser.click("garbled");
+        awaitText("#backup", "malformed");
+        browser.lookAt("backup-unreadable");
+    }
+
+    @Test
+    void onlyABackupThatWasRestoredIsProven() throws Exception {
+        write("old", "orders");
+        start("node-1");
+        backUp("read", "near");
+        send("POST", "/backups/read/verify", "{\"location\":\"" + location("near") + "\"}");
+        await().until(() -> send("GET", "/backups", "").contains("\"proven_by\":\"reading\""));
+
+        open("#/", "#facts a");
+        assertThat(browser.text("#facts")).contains("Last proven backup\nNone", "but not restored");
+        browser.click("Backups");
+        awaitText(row("read"), "verified ");
+        assertThat(browser.text(row("read") + " .proven")).isEqualTo("never");
+
+        send("POST", "/backups/read/prove", "{\"location\":\"" + location("near") + "\"}");
+        browser.await(() -> !browser.text(row("read") + " .proven").equals("never"));
+        awaitText("#jobs", "Prove read");
+        assertThat(browser.text("#jobs"))
+                .contains("Verify read", "Back up read")
+                .doesNotContain("Clean up");
+    }
+
+    @Test
+    void theSameIdAtTwoLocationsIsTwoBackupsAlsoAfterARefresh() throws Exception {
+        write("near", "orders");
+        start("node-1");
+        backUp("same", "near");
+        open("#/backups", row("same"));
+        write("far", "orders");
+        backUp("same", "far"); // It takes the first row, whose buttons look as before.
+        write("live", "orders");
+        browser.await(() -> browser.count(row("same")) == 2);
+
+        browser.click("Restore same");
+        assertThat(browser.text("dialog")).contains(location("far"));
+        browser.type("#confirmed-name", "same");
+        restore();
+        assertThat(file("orders")).hasContent("far");
+        browser.click("same");
+        awaitText("#backup", location("far"));
+    }
+
+    @Test
+    void aLateDryRunAndARefreshDoNotChangeWhatIsRestored() throws Exception {
+        write("old", "orders", "users", "visits");
+        start("node-1");
+        backUp("b1", "near");
+        write("new", "orders", "users", "visits");
+        open("#/backups", row("b1"));
+
+        browser.run("isHeld = true");
+        browser.click("Restore b1");
+        browser.type("#confirmed-name", "b1");
+        browser.await(() -> browser.run("return held.length").equals("1"));
+        browser.clickOn("[value=users]");
+        browser.run("held.pop()()");
+        browser.await(() -> browser.run("return held.length").equals("1"));
+        assertThat(browser.text("#effects")).startsWith("Asking");
+        assertThat(browser.canClick("Restore")).isFalse();
+        browser.run("isHeld = false; held.pop()()");
+        awaitText("#effects", "This replaces the data of orders, visits with");
+
+        browser.click("None");
+        awaitText("#effects", "Choose at least one table");
+        assertThat(browser.canClick("Restore")).isFalse();
+        browser.clickOn("[value=visits]");
+        backUp("b2", "near");
+        browser.await(() -> browser.count(row("b2")) == 1);
+        awaitText("#effects", "This replaces the data of visits with");
+        restore();
+        assertThat(browser.run("return restores.join()")).endsWith("\"table_names\":[\"visits\"]}");
+        assertThat(file("visits")).hasContent("old");
+        assertThat(file("orders")).hasContent("new");
+    }
+
+    @Test
+    void nothingIsRestoredIfTheDialogHasBecomeUntrue() throws Exception {
+        write("old", "orders", "users");
+        start("node-1");
+        backUp("b1", "near");
+        backUp("b2", "near");
+        Files.move(directory.resolve("data/users"), directory.resolve("dropped"));
+        open("#/backups", row("b1"));
+        browser.click("Restore b1");
+        browser.type("#confirmed-name", "b1");
+        awaitText("#effects", "This brings back users");
+
+        write("new", "users");
+        browser.click("Restore");
+        awaitText("dialog", "The tables of this node have changed");
+        awaitText("#effects", "This replaces the data of orders, users");
+
+        send("DELETE", "/backups/b1?location=" + URLEncoder.encode(location("near"), StandardCharsets.UTF_8), "");
+        await().ignoreExceptions().untilAsserted(() -> backUp("b1", "near"));
+        browser.click("Restore");
+        awaitText("dialog", "another backup has its name");
+        assertThat(browser.run("return restores.length")).isEqualTo("0");
+    }
+
+    @Test
+    void oneOfAThousandTablesIsFoundAndRestored() throws Exception {
+        String prefix = "customer_events_partitioned_by_region_and_by_day_of_the_year_number_";
+        write("old", IntStream.range(0, 1_000).mapToObj(i -> prefix + i).toArray(String[]::new));
+        start("node-1");
+        backUp(SCHEDULED, "near");
+        write("new", prefix + 776, prefix + 777);
+        open("#/backups", row(SCHEDULED));
+        assertThat(browser.text(row(SCHEDULED))).contains("1,000 tables");
+        browser.lookAt("backups-with-1000-tables");
+        browser.click(SCHEDULED);
+        browser.await(() -> browser.canClick("Show all tables"));
+        browser.click("Show all tables");
+        browser.await(() -> browser.count("#tables tbody tr") == 1_000);
+
+        browser.click("Restore " + SCHEDULED);
+        awaitText("#effects", "and 995 more tables");
+        browser.clickOn("[value=" + prefix + "0]");
+        awaitText("dialog", "too many for one request");
+        browser.click("None");
+        browser.type("#confirmed-name", SCHEDULED);
+        browser.type("#table-search", "_777");
+        browser.click("All shown");
+        awaitText("#effects", "999 tables of the backup are not restored");
+        browser.type("#table-search", "\n");
+        browser.lookAt("restore-of-1000-tables");
+        assertThat(browser.run("return restores.length")).isEqualTo("0");
+        restore();
+        assertThat(file(prefix + 777)).hasContent("old");
+        assertThat(file(prefix + 776)).hasContent("new");
+    }
+
+    @Test
+    void aReaderOpensBackupsAndHasNoButtons() throws Exception {
+        write("old", "orders");
+        start("node-1");
+        backUp("b1", "near");
+        String token = "r".repeat(32);
+        start("node-1", builder -> builder.auth(BearerAuth.of("reader", token, Permission.READ)));
+        open("#/backups", "#token");
+        browser.type("#token", token + "\n");
+        awaitText(row("b1"), "this node");
+        browser.lookAt("backups-of-a-reader");
+        for (String link : List.of("b1", "All backups")) {
+            assertThat(browser.count("#view button"))
+                    .as("only the one that forgets the token")
+                    .isEqualTo(1);
+            browser.click(link);
+            browser.await(() -> browser.count("#backup, #backups") == 1);
+        }
+    }
+}
