@@ -138,24 +138,30 @@ class ClusterPageTest {
 
     @Test
     void jobsHaveTheirPartsBelowThemAndShardsTheirLeaders() {
+        // Only a member that leads a shard has a part of its own in a backup.
+        List<Integer> ports = cluster.names().stream().map(cluster::ops).toList();
+        int leader = ports.stream()
+                .filter(port -> !Http.get(port, "/cluster/summary").body().contains("\"leading\":0,"))
+                .findFirst()
+                .orElseThrow();
+        String location = "\"location\":\"file://" + cluster.data("backups") + "\"}";
+        Http.post(leader, "/api/v1/backup", "{\"backup_id\":\"noon\"," + location);
         browser.use(Screen.DESKTOP);
-        browser.open(cluster.ops("n1"));
+        browser.open(leader);
         browser.await(() -> browser.canClick("Backups"));
         browser.click("Backups");
-        browser.await(() -> browser.text("#jobs").contains("Prove night"));
-        assertThat(browser.text("#jobs")).contains("Back up night").doesNotContain("shards", "Clean up");
+        browser.await(() -> browser.text("#jobs").contains("Back up noon"));
+        assertThat(browser.text("#jobs")).doesNotContain("shards");
         browser.clickOn("#jobs summary");
-        Http.post(
-                cluster.ops("n1"),
-                "/api/v1/backups/night/verify",
-                "{\"location\":\"file://" + cluster.data("backups") + "\"}");
-        browser.await(() -> browser.text("#jobs").contains("Verify night"));
+        Http.post(leader, "/api/v1/backups/noon/verify", "{" + location);
+        browser.await(() -> browser.text("#jobs").contains("Verify noon"));
         assertThat(browser.text("#jobs")).as("still open, a row further down").contains("Shards of ");
         browser.lookAt("cluster-jobs");
 
+        browser.open(ports.get(ports.get(0) == leader ? 1 : 0));
+        browser.await(() -> browser.canClick("Shards"));
         browser.click("Shards");
-        browser.await(() -> browser.text("#shards").contains("3 of 3 in sync")
-                && browser.text("#shards").matches("(?s).* n[23] .*"));
+        browser.await(() -> browser.text("#shards").matches("(?s).* n[123] 3 of 3 in sync.*"));
         browser.lookAt("cluster-shards");
     }
 
