@@ -20,6 +20,7 @@ module dev.outrigger.backup {
     requires static software.amazon.awssdk.core;
     requires static software.amazon.awssdk.http;
     requires static software.amazon.awssdk.http.apache5;
+    requires static software.amazon.awssdk.profiles;
     requires static software.amazon.awssdk.regions;
     requires static software.amazon.awssdk.retries;
     requires static software.amazon.awssdk.services.s3;

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The location of backups: a directory of this machine, or a prefix of a bucket. Immutable. Contains no credentials and no endpoint, so it
@@ -30,6 +31,15 @@ public sealed interface Location permits FileLocation, S3Location {
             return S3Location.parse(typed.substring(S3Location.SCHEME.length()));
         }
         throw new LocationFormatException(typed.contains(":") ? "its scheme is unknown" : "not an absolute path");
+    }
+
+    /** Does the same for a name that a store has listed; empty if it is malformed. */
+    static Optional<Location> tryParse(String text) {
+        try {
+            return Optional.of(parse(text));
+        } catch (LocationFormatException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns whether another location is this one or under it. Compares segments, and does not resolve links. */

@@ -135,6 +135,15 @@ public interface ObjectStore extends AutoCloseable {
         }
     }
 
+    /**
+     * Returns the directories or prefixes directly below this location, in no order. Leaves out those whose names no location can have.
+     *
+     * @param limit the maximum number of them
+     */
+    default List<Location> children(int limit) throws IOException {
+        return List.of();
+    }
+
     /** Deletes an object, if it exists. */
     void delete(ObjectName name) throws IOException;
 

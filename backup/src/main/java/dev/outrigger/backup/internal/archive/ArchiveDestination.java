@@ -30,6 +30,42 @@ public abstract class ArchiveDestination {
         };
     }
 
+    /** Sees each file of an archive before its content is read, and so before it is verified. */
+    @FunctionalInterface
+    public interface Filter {
+
+        /**
+         * Tells whether the destination gets a file.
+         *
+         * @param path within the shard
+         * @throws IOException ends the reading
+         */
+        boolean accepts(String path, long bytes) throws IOException;
+    }
+
+    /** Returns a destination that passes some files on to this one. The others are verified too, and discarded. */
+    public final ArchiveDestination filtered(Filter filter) {
+        ArchiveDestination accepted = this;
+        return new ArchiveDestination() {
+            @Override
+            OutputStream create(ArchivedFile file) throws IOException {
+                return filter.accepts(file.name().value(), file.bytes())
+                        ? accepted.create(file)
+                        : OutputStream.nullOutputStream();
+            }
+
+            @Override
+            void sync() throws IOException, InterruptedException {
+                accepted.sync();
+            }
+
+            @Override
+            void close() {
+                accepted.close();
+            }
+        };
+    }
+
     /** Creates a file. The caller writes and closes it before it creates the next file. */
     abstract OutputStream create(ArchivedFile file) throws IOException;
 

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.MarkerName;
@@ -100,6 +101,29 @@ public final class BackupCatalog {
                         .toList(),
                 scan);
         return Optional.ofNullable(retention.describe(scan.finish().backups()).get(id));
+    }
+
+    /**
+     * Lists all backups at once, newest first, for a reader that is no node: nothing is said about retention.
+     *
+     * @param alsoVisitor receives each file of the location
+     * @throws IOException if the store fails
+     */
+    public static List<BackupEntry> listAll(BackupRepository repository, BackupRepository.Visitor alsoVisitor)
+            throws IOException {
+        CatalogScan scan = new CatalogScan(
+                repository, new CatalogCache(), CatalogScan.Observer.NONE, position -> true, Integer.MAX_VALUE);
+        repository.forEach((file, object) -> {
+            scan.visit(file, object);
+            alsoVisitor.visit(file, object);
+        });
+        return entries(scan.finish().backups(), Map.of());
+    }
+
+    /** Returns what that list says about one backup. */
+    public static BackupEntry entry(BackupRepository repository, Manifest backup) throws IOException {
+        return BackupEntry.of(backup, repository.location().toString())
+                .with(repository.verifications().of(backup.id()));
     }
 
     private static List<BackupEntry> entries(List<CatalogScan.Found> page, Map<BackupId, String> retention) {

@@ -43,7 +43,7 @@ final class CatalogScan implements BackupRepository.Visitor {
     private final BackupRepository repository;
     private final String location;
     private final CatalogCache cache;
-    private final ListedRetention retention;
+    private final Observer retention;
     private final Predicate<CatalogPosition> wanted;
     private final int limit;
 
@@ -64,7 +64,7 @@ final class CatalogScan implements BackupRepository.Visitor {
     CatalogScan(
             BackupRepository repository,
             CatalogCache cache,
-            ListedRetention retention,
+            Observer retention,
             Predicate<CatalogPosition> wanted,
             int limit) {
         this.repository = repository;
@@ -73,6 +73,22 @@ final class CatalogScan implements BackupRepository.Visitor {
         this.retention = retention;
         this.wanted = wanted;
         this.limit = limit;
+    }
+
+    /** What {@link ListedRetention} gets from a scan. A list without a node has no retention, and needs nothing. */
+    interface Observer {
+
+        Observer NONE = new Observer() {};
+
+        default boolean needs(BackupId id) {
+            return false;
+        }
+
+        default boolean dependsOnDamage(BackupEntry entry) {
+            return false;
+        }
+
+        default void add(Found found) {}
     }
 
     /** The objects of a backup: its manifest, the restores that use it, and the results of its verifications. */

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Tells people when a rule may delete the backups on a page. That depends on all backups of this node's writer, which it collects during a
  * scan. If they would not fit into the cache, it says that it does not know. Used by one thread, once.
  */
-final class ListedRetention {
+final class ListedRetention implements CatalogScan.Observer {
 
     private static final int MAX_BACKUPS = 15_000;
     private static final int MAX_TABLE_CHARACTERS = 4_000_000;
@@ -69,7 +69,8 @@ final class ListedRetention {
     }
 
     /** Tells whether the content of a backup is needed, even if it is not on the page. */
-    boolean needs(BackupId id) {
+    @Override
+    public boolean needs(BackupId id) {
         return isCollecting() && ids.contains(id);
     }
 
@@ -78,7 +79,8 @@ final class ListedRetention {
     }
 
     /** Tells whether it matters which tables of a backup are damaged. Any thread may call this. */
-    boolean dependsOnDamage(BackupEntry entry) {
+    @Override
+    public boolean dependsOnDamage(BackupEntry entry) {
         return rule.isPresent() && isOwn(entry);
     }
 
@@ -87,7 +89,8 @@ final class ListedRetention {
     }
 
     /** Receives each backup that a scan finds. */
-    void add(Found found) {
+    @Override
+    public void add(Found found) {
         BackupId id = found.listed().id();
         if (found.position().timestamp().isEmpty()) {
             corrupt = corrupt.or(() -> Optional.of(id).filter(ids::contains));

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.manifest.BadManifestException.Kind;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
@@ -84,7 +85,7 @@ public class ManifestCodec {
             signer.verify(document, json.has(SIGNATURE));
             long needed = json.longValue("min_reader_version");
             if (needed > FORMAT) {
-                throw new BadManifestException("min_reader_version: " + needed + " (expected: <= " + FORMAT
+                throw new BadManifestException(Kind.NEWER_FORMAT, "min_reader_version: " + needed + " (expected: <= " + FORMAT
                         + "): the backup was written by a newer version, which is needed to read it");
             }
             return manifest(json, id);

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.manifest;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.outrigger.backup.internal.manifest.BadManifestException.Kind;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -74,7 +75,7 @@ public class ManifestSigner {
         }
         Optional<String> signature = signature(document);
         if (signature.isEmpty()) {
-            throw new BadManifestException("the manifest is not signed (expected: signed with this host's key)."
+            throw new BadManifestException(Kind.UNSIGNED, "the manifest is not signed (expected: signed with this host's key)."
                     + " For a backup that is older than the key, the host can call acceptUnsigned()");
         }
         if (!key.get()
@@ -82,7 +83,7 @@ public class ManifestSigner {
                         document,
                         document.length - SIGNATURE_MEMBER_BYTES,
                         signature.get().getBytes(US_ASCII))) {
-            throw new BadManifestException("the manifest's signature is wrong (expected: signed with this host's key)");
+            throw new BadManifestException(Kind.WRONG_SIGNATURE, "the manifest's signature is wrong (expected: signed with this host's key)");
         }
     }
 

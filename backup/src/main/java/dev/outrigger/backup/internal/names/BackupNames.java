@@ -99,6 +99,11 @@ public record BackupNames(BackupId id, String suffix) {
         return idBefore(MANIFEST_SUFFIX, name);
     }
 
+    /** Does the same for a text, which need not be the name of an object. */
+    public static Optional<BackupId> idOfManifest(String name) {
+        return ObjectName.isValid(name) ? idOfManifest(new ObjectName(name)) : Optional.empty();
+    }
+
     /** Returns the id of the backup if a file is a lock. */
     public static Optional<BackupId> idOfLock(ObjectName name) {
         return idBefore(LOCK_SUFFIX, name);

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.verify;
 
-import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
@@ -10,22 +9,19 @@ import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
@@ -38,18 +34,23 @@ import java.util.stream.IntStream;
  */
 public final class Verification {
 
-    private final BackupContext context;
+    private final int parallelShards;
     private final BackupRepository repository;
     private final JobControl control;
     private final StoredManifests manifests;
     private final ShardDownload download;
 
     public Verification(BackupContext context, BackupRepository repository, JobControl control) {
-        this.context = context;
+        this(repository, control, context.throttle(), context.parallelShards());
+    }
+
+    /** Creates a verification without a node, with the settings that {@link BackupContext} describes. */
+    public Verification(BackupRepository repository, JobControl control, Throttle throttle, int parallelShards) {
+        this.parallelShards = parallelShards;
         this.repository = repository;
         this.control = control;
         this.manifests = repository.manifests();
-        this.download = new ShardDownload(repository, context.throttle(), control);
+        this.download = new ShardDownload(repository, throttle, control);
     }
 
     /**
@@ -62,11 +63,7 @@ public final class Verification {
     public VerificationResult run(BackupId id) throws IOException, RejectedRequestException {
         try {
             Manifest manifest = manifests.backup(id).orElseThrow(() -> RejectedRequestException.noBackup(id));
-            List<DamagedFile> damaged = verify(manifest);
-            if (!damaged.isEmpty() && !manifests.backup(id).equals(Optional.of(manifest))) {
-                throw RejectedRequestException.noBackup(
-                        id); // The backup was deleted meanwhile, so missing files are no damage.
-            }
+            List<DamagedFile> damaged = read(manifest, BackupPart.of(manifest), PartReceiver.NONE);
             return VerificationResult.of(
                     id, manifest.token(), (int) manifest.files().count(), damaged);
         } catch (BadManifestException e) {
@@ -106,48 +103,70 @@ public final class Verification {
         }
     }
 
-    private List<DamagedFile> verify(Manifest manifest) throws IOException {
-        control.phase("verifying " + manifest.id(), manifest.rawBytes(), manifest.shardCount());
-        List<BackupFile> files = manifest.files().toList();
-        List<Optional<StoredObject>> stored = repository.statReadable(files, context.parallelShards());
-        Map<BackupFile, Optional<StoredObject>> found = new HashMap<>();
-        IntStream.range(0, files.size()).forEach(i -> found.put(files.get(i), stored.get(i)));
+    /**
+     * Verifies some parts of a backup, and passes their content on. A damaged part costs only itself.
+     *
+     * @return the damaged files, in the order of the parts
+     * @throws RejectedRequestException with {@code NOT_FOUND} if the backup is deleted meanwhile
+     * @throws BadManifestException if the manifest has become unreadable meanwhile
+     * @throws IOException if the store or the receiver fails, or the store has archived some of the parts
+     */
+    public List<DamagedFile> read(Manifest manifest, List<BackupPart> parts, PartReceiver receiver)
+            throws IOException, RejectedRequestException, BadManifestException {
+        List<ManifestShard> shards = parts.stream().flatMap(part -> part.shard().stream()).toList();
+        control.phase("verifying " + manifest.id(), shards.stream().mapToLong(ManifestShard::rawBytes).sum(), shards.size());
+        List<Optional<StoredObject>> stored =
+                repository.statReadable(parts.stream().map(BackupPart::file).toList(), parallelShards);
         List<Callable<Optional<DamagedFile>>> work = new ArrayList<>();
-        for (ManifestTable table : manifest.tables()) {
-            table.metadata().ifPresent(file -> work.add(() -> verifyMetadata(table, file)));
-            table.shards()
-                    .forEach(shard -> work.add(
-                            () -> verifyShard(table.name(), shard, found.getOrDefault(shard.file(), Optional.empty()))
-                                    .map(damaged -> damaged.withShardName(shard.name()))));
-        }
-        return new ShardThreads("verify", context.parallelShards())
+        IntStream.range(0, parts.size()).forEach(i -> work.add(() -> verify(parts.get(i), stored.get(i), receiver)));
+        List<DamagedFile> damaged = new ShardThreads("verify", parallelShards)
                 .runIo(work).stream().flatMap(Optional::stream).toList();
-    }
-
-    private Optional<DamagedFile> verifyMetadata(ManifestTable table, BackupFile file) throws IOException {
-        control.throwIfStopped();
-        try {
-            manifests.metadata(table);
-            return Optional.empty();
-        } catch (BadManifestException e) {
-            return Optional.of(damagedFile(file.name(), String.valueOf(e.getMessage())));
+        if (!damaged.isEmpty() && !manifests.backup(manifest.id()).equals(Optional.of(manifest))) {
+            // The backup was deleted meanwhile, so missing files are no damage.
+            throw RejectedRequestException.noBackup(manifest.id());
         }
+        return damaged;
     }
 
-    private Optional<DamagedFile> verifyShard(TableName table, ManifestShard shard, Optional<StoredObject> found)
+    private Optional<DamagedFile> verify(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
             throws IOException, InterruptedException {
         control.throwIfStopped();
-        Optional<DamagedFile> damage = checkSize(shard.file(), found);
+        Optional<DamagedFile> damage;
+        try {
+            damage = part.shard().isEmpty()
+                    ? verifyMetadata(part, receiver)
+                    : verifyShard(part, found, receiver)
+                            .map(damaged -> damaged.withShardName(part.shard().flatMap(ManifestShard::name)));
+        } catch (StoreException e) {
+            receiver.unread(part, e);
+            return Optional.empty();
+        }
+        receiver.ended(part, damage);
+        return damage;
+    }
+
+    private Optional<DamagedFile> verifyMetadata(BackupPart part, PartReceiver receiver) throws IOException {
+        try {
+            receiver.metadata(manifests.metadata(part.table()));
+            return Optional.empty();
+        } catch (BadManifestException e) {
+            return Optional.of(damagedFile(part.file().name(), String.valueOf(e.getMessage())));
+        }
+    }
+
+    private Optional<DamagedFile> verifyShard(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
+            throws IOException, InterruptedException {
+        Optional<DamagedFile> damage = checkSize(part.file(), found);
         if (damage.isPresent()) {
             control.shardDone();
             return damage;
         }
         try {
-            download.fetch(table, shard, ArchiveDestination.discarding());
+            download.fetch(part.table().name(), part.shard().orElseThrow(), receiver.destination(part));
             return Optional.empty();
         } catch (BadManifestException | CorruptArchiveException e) {
             control.shardDone();
-            return Optional.of(damagedFile(shard.file().name(), String.valueOf(e.getMessage())));
+            return Optional.of(damagedFile(part.file().name(), String.valueOf(e.getMessage())));
         }
     }
 

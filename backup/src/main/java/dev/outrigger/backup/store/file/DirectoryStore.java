@@ -4,6 +4,7 @@ import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ExactInputStream;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.ListRequest;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.NamePrefixes;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
@@ -210,6 +211,21 @@ public final class DirectoryStore implements ObjectStore {
                         .ifPresent(version -> objects.add(version.toStoredObject(name)));
             }
             return objects;
+        });
+    }
+
+    @Override
+    public List<Location> children(int limit) throws IOException {
+        List<Location> children = new ArrayList<>();
+        return call(Access.READ, () -> {
+            forEachFile(directory(), "", file -> {
+                if (children.size() < limit && Files.isDirectory(file)) {
+                    // A URI has the bytes of the name in every locale.
+                    Location.tryParse(location.directory().resolve(file.getFileName()).toUri().toString())
+                            .ifPresent(children::add);
+                }
+            });
+            return children;
         });
     }
 

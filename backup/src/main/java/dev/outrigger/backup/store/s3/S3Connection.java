@@ -78,7 +78,7 @@ public final class S3Connection implements AutoCloseable {
     /** Asks profiles and the machine only for Amazon S3. There the default works too, since Amazon names the region of a bucket. */
     private Region region(S3Environment environment) {
         return settings.region()
-                .or(() -> environment.first("aws.region", "AWS_REGION", "AWS_DEFAULT_REGION"))
+                .or(environment::region)
                 .map(Region::of)
                 .or(() -> settings.endpoint().isPresent() ? Optional.empty() : regionOfMachine())
                 .orElse(Region.US_EAST_1);

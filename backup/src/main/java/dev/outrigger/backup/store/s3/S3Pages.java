@@ -68,6 +68,15 @@ final class S3Pages {
      * @throws StoreException if the store says that there is more, but does not send it
      */
     List<S3Object> next() throws IOException {
+        return nextPage().contents();
+    }
+
+    /** Does the same, and returns the prefixes of that page instead of its objects. */
+    List<String> nextPrefixes() throws IOException {
+        return nextPage().commonPrefixes().stream().map(CommonPrefix::prefix).toList();
+    }
+
+    private ListObjectsV2Response nextPage() throws IOException {
         Position position = next.orElseThrow();
         ListObjectsV2Response page = request(position);
         next = Boolean.TRUE.equals(page.isTruncated()) ? Optional.of(position.next(page)) : Optional.empty();
@@ -76,7 +85,7 @@ final class S3Pages {
                     Kind.DAMAGED,
                     "ListObjectsV2: a listing is cut, and its next page brings nothing new (expected: all names)");
         }
-        return page.contents();
+        return page;
     }
 
     private ListObjectsV2Response request(Position position) throws IOException {

@@ -3,6 +3,7 @@ package dev.outrigger.backup.store.s3;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.ListRequest;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,6 +140,17 @@ public final class S3Store implements ObjectStore {
             }
         }
         return found;
+    }
+
+    @Override
+    public List<Location> children(int limit) throws IOException {
+        S3Pages pages = new S3Pages(bucket, new ListRequest("", "", 1));
+        Set<Location> children = new HashSet<>();
+        while (pages.hasNext() && children.size() < limit) {
+            pages.nextPrefixes().forEach(prefix -> Location.tryParse("s3://" + bucket.bucketName() + "/" + prefix)
+                    .ifPresent(children::add));
+        }
+        return children.stream().limit(limit).toList();
     }
 
     @Override
