@@ -26,6 +26,7 @@
         <module>netty-http/libraries</module>
         <module>netty-http</module>
         <module>backup</module>
+        <module>backup/tool</module>
         <module>examples</module>
     </modules>
 
@@ -53,6 +54,8 @@
         <logback.version>1.6.8</logback.version>
         <jna.version>5.19.1</jna.version>
         <netty.version>4.2.22.Final</netty.version>
+        <picocli.version>4.7.7</picocli.version>
+        <progressbar.version>0.10.2</progressbar.version>
         <ratis.version>3.3.0</ratis.version>
         <rocksdb.version>11.8.1</rocksdb.version>
         <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
@@ -93,6 +96,7 @@
         <jar-plugin.version>3.5.0</jar-plugin.version>
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
         <resources-plugin.version>3.5.0</resources-plugin.version>
+        <shade-plugin.version>3.6.2</shade-plugin.version>
         <site-plugin.version>3.21.0</site-plugin.version>
         <spotless-plugin.version>3.11.0</spotless-plugin.version>
         <surefire-plugin.version>3.6.1</surefire-plugin.version>
@@ -118,6 +122,11 @@
             <dependency>
                 <groupId>dev.outrigger</groupId>
                 <artifactId>outrigger-backup</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.outrigger</groupId>
+                <artifactId>outrigger-backup-tool</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -246,6 +255,17 @@
                 <groupId>org.slf4j</groupId>
                 <artifactId>slf4j-api</artifactId>
                 <version>${slf4j.version}</version>
+            </dependency>
+
+            <dependency>
+                <groupId>info.picocli</groupId>
+                <artifactId>picocli</artifactId>
+                <version>${picocli.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>me.tongfei</groupId>
+                <artifactId>progressbar</artifactId>
+                <version>${progressbar.version}</version>
             </dependency>
 
             <dependency>
@@ -451,6 +471,11 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-resources-plugin</artifactId>
                     <version>${resources-plugin.version}</version>
+                </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-shade-plugin</artifactId>
+                    <version>${shade-plugin.version}</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>

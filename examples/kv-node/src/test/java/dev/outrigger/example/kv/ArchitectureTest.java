@@ -41,6 +41,7 @@ class ArchitectureTest {
     private static final String TASK = "dev.outrigger.task..";
     private static final String NETTY = "dev.outrigger.netty..";
     private static final String BACKUP = "dev.outrigger.backup..";
+    private static final String TOOL = "dev.outrigger.backup.tool";
     private static final String EXAMPLES = "dev.outrigger.example..";
 
     /** Each package below {@code dev.outrigger}, and the packages that may use it. A commit that adds a user gives the reason. */
@@ -158,6 +159,33 @@ class ArchitectureTest {
                 secrets settings
             """;
 
+    /** The tool is a program, so the rules for the library do not apply to it. It has this one instead. */
+    @Test
+    void theToolUsesOnlyWhatReadsBackupsAndNobodyUsesIt() {
+        assertThat(OURS.stream()
+                        .filter(type -> type.getPackageName().equals(TOOL))
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .map(dependency -> dependency.getTargetClass().getPackageName())
+                        .filter(name -> name.startsWith(ROOT) && !name.equals(TOOL))
+                        .map(ArchitectureTest::shortName))
+                .containsOnly("""
+                        backup.internal.archive backup.internal.archive.tar backup.internal.catalog backup.internal.context \
+                        backup.internal.manifest backup.internal.names backup.internal.repository backup.internal.verify backup.spi \
+                        backup.store backup.store.file backup.store.s3 file.internal json ops""".split(" "));
+        holds(noClasses()
+                .that()
+                .resideOutsideOfPackage(TOOL)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(TOOL, "picocli..", "me.tongfei.."));
+        holds(noClasses()
+                .that()
+                .resideInAPackage(TOOL)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("com.fasterxml..", "com.github.luben..", "org.apache..", "software.amazon.."));
+    }
+
     @Test
     void eachPackageIsUsedOnlyByThoseThatMay() {
         Map<String, Set<String>> used = new TreeMap<>();
@@ -180,7 +208,7 @@ class ArchitectureTest {
     }
 
     private static boolean isPublished(String packageName) {
-        return packageName.startsWith(ROOT) && !packageName.startsWith(ROOT + "example.");
+        return packageName.startsWith(ROOT) && !packageName.startsWith(ROOT + "example.") && !packageName.equals(TOOL);
     }
 
     private static String shortName(String packageName) {
@@ -361,6 +389,6 @@ class ArchitectureTest {
     }
 
     private static DescribedPredicate<JavaClass> arePublished() {
-        return not(resideInAPackage(EXAMPLES)).as("are published");
+        return not(resideInAnyPackage(EXAMPLES, TOOL)).as("are published");
     }
 }

@@ -43,17 +43,27 @@ class BackupArchitectureTest {
     @Test
     void onlyTheRepositoryUsesAStore() {
         assertThat(callers(call -> call.getTargetOwner().isAssignableTo(STORE.getName()))
+                        .filter(outside("tool"))
                         .map(JavaClass::getPackageName))
                 .containsOnly(ROOT + "internal.repository");
     }
 
-    /** The builder only passes the key on. The list of backups shows a manifest without its signature. */
+    @Test
+    void theToolHasNoStoreButOneThatRefusesWrites() {
+        assertThat(Stream.of("store.ObjectStore", "store.file.DirectoryStore", "store.s3.S3Store", "internal.repository.ObjectStores")
+                        .flatMap(name -> users(type(name)))
+                        .filter(outside("tool").negate())
+                        .map(BackupArchitectureTest::file))
+                .containsOnly("ReadOnlyStore", "ReadOnlyStores");
+    }
+
+    /** The builder and the tool only pass the key on. The list of backups shows a manifest without its signature. */
     @Test
     void onlyTheRepositoryHasTheSigningKey() {
         assertThat(users(type("internal.manifest.ManifestSigner"))
                         .filter(outside("internal.repository", "internal.manifest"))
                         .map(BackupArchitectureTest::file))
-                .containsOnly("BackupsBuilder", "CatalogJson");
+                .containsOnly("BackupsBuilder", "CatalogJson", "OpenLocation");
     }
 
     @Test

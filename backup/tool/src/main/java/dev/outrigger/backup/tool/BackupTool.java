@@ -1,0 +1,166 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.store.Location;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The command line, with the options that all commands have. docs/reference/backup-tool.md describes it. */
+@Command(
+        name = BackupTool.NAME,
+        description = "Reads backups without a node. Never writes to their location.",
+        synopsisSubcommandLabel = "COMMAND",
+        exitCodeListHeading = "Exit codes:%n",
+        subcommands = {ListCommand.class, ShowCommand.class, VerifyCommand.class, ExtractCommand.class})
+public final class BackupTool {
+
+    static final String NAME = "outrigger-backup-tool";
+
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Prints one JSON object, also for an error.")
+    private boolean json;
+
+    @Option(
+            names = KeyFile.OPTION,
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Checks signatures with the key in this file. Each byte counts, also a line end.")
+    private @Nullable String keyFile;
+
+    @Option(
+            names = "--s3-endpoint",
+            paramLabel = "URL",
+            scope = ScopeType.INHERIT,
+            description = "A store other than Amazon S3. Default: AWS_ENDPOINT_URL, or the profile. Credentials come from"
+                    + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE.")
+    private @Nullable String endpoint;
+
+    @Option(
+            names = "--s3-region",
+            paramLabel = "REGION",
+            scope = ScopeType.INHERIT,
+            description = "Default: AWS_REGION, or the profile.")
+    private @Nullable String region;
+
+    @Option(names = "--verbose", scope = ScopeType.INHERIT, description = "Prints the causes of an error.")
+    private boolean verbose;
+
+    @Option(names = {"-h", "--help"}, usageHelp = true, scope = ScopeType.INHERIT, description = "Prints this help.")
+    private boolean help;
+
+    @Option(names = {"-V", "--version"}, versionHelp = true, description = "Prints the version.")
+    private boolean version;
+
+    private BackupTool() {}
+
+    /** Runs one command, and ends the process with its exit code. */
+    public static void main(String[] arguments) {
+        // The tool has no log, and SLF4J would warn about that.
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
+        System.exit(run(Invocation.ofProcess(arguments)));
+    }
+
+    /** Runs one command, and returns its exit code. */
+    static int run(Invocation invocation) {
+        BackupTool tool = new BackupTool();
+        Optional<ToolException> failure = Optional.empty();
+        Optional<CommandLine> command = Optional.empty();
+        try {
+            command = Optional.of(tool.parse(invocation.arguments()));
+        } catch (ParameterException e) {
+            tool.json = invocation.arguments().contains("--json");
+            failure = Optional.of(wrongUse(e));
+        }
+        Output output = new Output(invocation.out(), tool.json && !tool.help && !tool.version);
+        try {
+            if (command.isPresent()) {
+                tool.execute(command.get(), invocation, output);
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            failure = Optional.of(ToolException.of(e));
+        }
+        try {
+            output.end(failure);
+        } catch (ToolException e) {
+            failure = failure.or(() -> Optional.of(e));
+        }
+        failure.ifPresent(e -> tool.print(e, invocation.err()));
+        return failure.map(ToolException::code).orElse(ExitCode.OK).number();
+    }
+
+    /** Returns the command that was named, or the tool itself. */
+    private CommandLine parse(List<String> arguments) {
+        CommandLine line = new CommandLine(this).setExpandAtFiles(false);
+        Map<String, String> codes = new LinkedHashMap<>();
+        for (ExitCode code : ExitCode.values()) {
+            codes.put(Integer.toString(code.number()), code.meaning());
+        }
+        line.getCommandSpec().usageMessage().exitCodeList(codes);
+        List<CommandLine> named = line.parseArgs(arguments.toArray(String[]::new)).asCommandLineList();
+        return named.get(named.size() - 1);
+    }
+
+    /** Does not repeat what follows an unknown option: it may be a key. */
+    private static ToolException wrongUse(ParameterException failure) {
+        String message = failure.getMessage();
+        if (failure instanceof UnmatchedArgumentException unmatched && !unmatched.getUnmatched().isEmpty()) {
+            String first = unmatched.getUnmatched().get(0);
+            if (unmatched.isUnknownOption()) {
+                message = "unknown option: " + first.split("=", -1)[0];
+            } else if (failure.getCommandLine().getParent() == null) {
+                message = "unknown command: " + first + " (expected: list, show, verify or extract)";
+            } else {
+                message = "too many arguments; put a path with spaces into quotes";
+            }
+        }
+        return new ToolException(
+                ExitCode.USAGE,
+                message + ". See " + failure.getCommandLine().getCommandSpec().qualifiedName() + " --help");
+    }
+
+    private void execute(CommandLine line, Invocation invocation, Output output) throws IOException {
+        if (version) {
+            output.line(NAME + " " + Objects.toString(BackupTool.class.getPackage().getImplementationVersion(), "unknown"));
+        } else if (!help && line.getCommand() instanceof LocationCommand command) {
+            TypedPaths paths = new TypedPaths(invocation);
+            Location location = paths.location(command.location());
+            Optional<KeyFile> key = Optional.ofNullable(keyFile).map(file -> KeyFile.read(paths.path(KeyFile.OPTION, file)));
+            output.fields(fields -> fields.field("location", location.toString()));
+            try (ReadOnlyStores stores = new ReadOnlyStores(
+                    Optional.ofNullable(endpoint), Optional.ofNullable(region), invocation.variables())) {
+                OpenLocation at = new OpenLocation(stores, location, key, output);
+                at.requireExists();
+                command.run(at, output, invocation);
+            }
+        } else {
+            line.getUsageMessage(Ansi.OFF).lines().forEach(output::line);
+            if (!help) {
+                throw new ToolException(ExitCode.USAGE, "no command (expected: list, show, verify or extract)");
+            }
+        }
+    }
+
+    private void print(ToolException failure, PrintStream err) {
+        if (failure.code() != ExitCode.CLOSED_PIPE || verbose) {
+            err.println(Output.printable("error: " + failure.getMessage()));
+        }
+        if (verbose && failure.getCause() != null) {
+            StringWriter trace = new StringWriter();
+            failure.getCause().printStackTrace(new PrintWriter(trace));
+            trace.toString().lines().forEach(text -> err.println(Output.printable(text.replace("\t", "  "))));
+        }
+    }
+}

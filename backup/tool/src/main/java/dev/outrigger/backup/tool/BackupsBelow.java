@@ -1,0 +1,77 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The directories or prefixes below a location that have backups. Each is a location of its own.
+ *
+ * @param complete false if there were too many to search, or some could not be read
+ */
+record BackupsBelow(List<Location> locations, boolean complete) {
+
+    private static final int MAX_SEARCHED = 200;
+    private static final int PAGE = 1_000;
+
+    /** Searches the nearest ones first, and not below one that has backups. Reads one page of the names of each. */
+    static BackupsBelow search(ReadOnlyStores stores, Location start) throws IOException {
+        List<Location> found = new ArrayList<>();
+        Deque<Location> waiting = new ArrayDeque<>(List.of(start));
+        boolean complete = true;
+        for (int searched = 0; searched <= MAX_SEARCHED && !waiting.isEmpty(); searched++) {
+            Location next = waiting.remove();
+            try {
+                ReadOnlyStore store = stores.open(next);
+                List<Location> children = List.of();
+                switch (searched == 0 ? Content.FEW_FILES : Content.of(store)) {
+                    case BACKUPS -> found.add(next);
+                    case MANY_FILES -> complete = false;
+                    case FEW_FILES -> children = store.children(MAX_SEARCHED + 1);
+                }
+                children.stream().sorted(Comparator.comparing(Location::toString)).forEach(waiting::add);
+            } catch (StoreException e) {
+                if (!e.isPermanent()) {
+                    return new BackupsBelow(found, false); // Each further request could take its whole time.
+                }
+                // Only root can read this directory, which each mounted disk has.
+                complete &= next.toString().endsWith("/lost+found");
+            }
+        }
+        return new BackupsBelow(found, complete && waiting.isEmpty());
+    }
+
+    private enum Content {
+        BACKUPS,
+        FEW_FILES,
+        /** Prefixes below them could come after any number of pages. */
+        MANY_FILES;
+
+        static Content of(ReadOnlyStore store) throws IOException {
+            List<RepositoryFile> ours = new ArrayList<>();
+            var page = store.list("", "", PAGE);
+            page.forEach(object -> RepositoryFile.parse(object.name()).ifPresent(ours::add));
+            if (page.size() == PAGE) { // The manifests may follow the archives.
+                return ours.isEmpty() ? MANY_FILES : BACKUPS;
+            }
+            return ours.stream().anyMatch(RepositoryFile.ManifestName.class::isInstance) ? BACKUPS : FEW_FILES;
+        }
+    }
+
+    void report(Output output) {
+        output.fields(json -> json.strings("locations_below", locations.stream().map(Location::toString).toList()));
+        if (!locations.isEmpty()) {
+            output.note("These locations below it have backups of their own. Give one of them as LOCATION:");
+            locations.forEach(location -> output.note("  " + location));
+        }
+        if (!complete) {
+            output.note("Not all directories or prefixes below it were searched for backups.");
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code extract}. */
+@Command(name = "extract", description = "Verifies a backup, table, shard or file, and writes it into a directory.")
+final class ExtractCommand extends LocationCommand {
+
+    @Parameters(index = "1", paramLabel = "ID", description = ID)
+    private String id = "";
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "DIRECTORY",
+            description = "An empty or new directory. The files of a shard go to DIRECTORY/TABLE/SHARD.")
+    private String to = "";
+
+    @Mixin
+    private Selection selection = new Selection();
+
+    @Option(names = "--file", paramLabel = "PATH", description = "Only this file of the shard. It goes directly into DIRECTORY.")
+    private @Nullable String file;
+
+    @Override
+    void run(OpenLocation at, Output output, Invocation invocation) throws IOException {
+        if (file != null && !selection.isShard()) {
+            throw new ToolException(ExitCode.USAGE, "--file needs --table and --shard; show --files lists them");
+        }
+        Path directory = new TypedPaths(invocation).path("--to", to);
+        try {
+            Extraction.requireUsable(directory, at.location());
+            extract(at, output, invocation, directory);
+        } catch (StoreException e) {
+            throw e;
+        } catch (IOException e) { // Each failure of the location has the other type.
+            throw new ToolException(
+                    ExitCode.TARGET,
+                    "--to: " + TypedPaths.show(directory) + " cannot be written: " + ToolException.reason(e)
+                            + ". That says nothing about the backup; correct it, or use another directory",
+                    e);
+        }
+    }
+
+    private void extract(OpenLocation at, Output output, Invocation invocation, Path directory) throws IOException {
+        Manifest backup = at.backup(id);
+        List<BackupPart> parts = selection.parts(backup, output);
+        output.fields(json -> json.field("backup_id", backup.id().clientId()).field("directory", TypedPaths.show(directory)));
+        Optional<String> path = Optional.ofNullable(file).map(typed -> typed.replaceFirst("^(\\.?/)+", ""));
+        Reading reading = new Reading(at, backup, parts);
+        try (Extraction extraction = Extraction.begin(directory, parts, path, output)) {
+            reading.inParallel(extraction, invocation);
+            reading.requireIntact(output);
+            extraction.complete();
+        }
+    }
+}

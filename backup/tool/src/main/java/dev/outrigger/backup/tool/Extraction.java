@@ -1,0 +1,242 @@
+package dev.outrigger.backup.tool;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.outrigger.backup.internal.archive.ArchiveDestination;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.TableMetadata;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.internal.verify.PartReceiver;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Writes parts of a backup into a directory, so that nothing incomplete looks whole, wherever the process ends.
+ *
+ * <pre>
+ *   EXTRACTION~incomplete               written first, and removed last
+ *   orders~incomplete/3~incomplete/…    a shard that is being written
+ *   orders~incomplete/3/…               it is verified and on the disk
+ *   orders/3/…                          so are all chosen parts of the table
+ * </pre>
+ *
+ * <p>Directories are named by the encoded name of a table and the number of a shard. Neither can contain a slash or a {@code ~}, or begin
+ * with a dot. Safe for use by many threads.
+ */
+final class Extraction implements PartReceiver, AutoCloseable {
+
+    private static final String INCOMPLETE = "~incomplete";
+    private static final String MARKER = "EXTRACTION" + INCOMPLETE;
+    private static final String METADATA = "metadata.json";
+
+    private final Path directory;
+    private final List<BackupPart> parts;
+    private final Optional<String> file;
+    private final Output output;
+
+    // Guarded by this.
+    private final Map<TableName, Integer> missingParts = new HashMap<>();
+    private final Set<TableName> begunTables = new HashSet<>();
+    private final Set<Path> begunShards = new HashSet<>();
+    private int wholeShards;
+    private boolean complete;
+
+    private volatile boolean fileFound;
+
+    private Extraction(Path directory, List<BackupPart> parts, Optional<String> file, Output output) {
+        this.directory = directory;
+        this.parts = parts;
+        this.file = file;
+        this.output = output;
+        parts.forEach(part -> missingParts.merge(part.table().name(), 1, Integer::sum));
+    }
+
+    /** Refuses a directory that is not empty, or is in the location by any name. Writes nothing. */
+    static void requireUsable(Path directory, Location location) throws IOException {
+        String name = "--to: " + TypedPaths.show(directory);
+        Path existing = directory;
+        while (!Files.exists(existing, NOFOLLOW_LINKS) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        if (!Files.isDirectory(existing)) {
+            throw new ToolException(
+                    ExitCode.USAGE, "--to: " + TypedPaths.show(existing) + " is no directory (expected: an empty or new one)");
+        }
+        if (location instanceof FileLocation source) {
+            for (Path above = existing.toRealPath(); above != null; above = above.getParent()) {
+                if (Files.isSameFile(above, source.directory())) {
+                    throw new ToolException(
+                            ExitCode.USAGE, name + " is in the location, to which the tool never writes (expected: a directory elsewhere)");
+                }
+            }
+        }
+        if (Files.exists(directory.resolve(MARKER))) {
+            throw new ToolException(
+                    ExitCode.USAGE, name + " has an extraction that runs or is incomplete (expected: an empty or new directory)");
+        }
+        if (Files.exists(directory) && !isEmpty(directory)) {
+            throw new ToolException(ExitCode.USAGE, name + " is not empty (expected: an empty or new directory)");
+        }
+    }
+
+    /** A disk that was just formatted counts as empty. */
+    private static boolean isEmpty(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.allMatch(entry -> entry.endsWith("lost+found"));
+        }
+    }
+
+    /**
+     * Creates the directory and the marker, which also keeps a second process out.
+     *
+     * @param file the only file to write, of the only part
+     */
+    static Extraction begin(Path directory, List<BackupPart> parts, Optional<String> file, Output output)
+            throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory, DurableFile.ownerOnly(directory, "rwx------"));
+        }
+        Files.createFile(directory.resolve(MARKER));
+        DurableFile.forceDirectory(directory);
+        return new Extraction(directory, parts, file, output);
+    }
+
+    @Override
+    public void metadata(TableMetadata metadata) throws IOException {
+        DurableFile.write(beginTable(metadata.name()).resolve(METADATA), metadata.encode());
+    }
+
+    @Override
+    public synchronized ArchiveDestination destination(BackupPart shard) throws IOException {
+        beginTable(shard.table().name());
+        Path staged = createDirectory(shardDirectory(shard, INCOMPLETE));
+        begunShards.add(staged);
+        ArchiveDestination all = ArchiveDestination.directory(staged);
+        return file.isEmpty()
+                ? all
+                : all.filtered((path, bytes) -> {
+                    boolean wanted = path.equals(file.get());
+                    if (wanted) {
+                        fileFound = true;
+                    }
+                    return wanted;
+                });
+    }
+
+    private synchronized Path beginTable(TableName table) throws IOException {
+        Path staged = tableDirectory(table, INCOMPLETE);
+        if (!begunTables.contains(table)) {
+            createDirectory(staged);
+            begunTables.add(table);
+        }
+        return staged;
+    }
+
+    private static Path createDirectory(Path path) throws IOException {
+        return Files.createDirectory(path, DurableFile.ownerOnly(path, "rwx------"));
+    }
+
+    @Override
+    public synchronized void ended(BackupPart part, Optional<DamagedFile> damage) throws IOException {
+        if (damage.isPresent() || file.isPresent()) {
+            return;
+        }
+        if (part.shard().isPresent()) {
+            Files.move(shardDirectory(part, INCOMPLETE), shardDirectory(part, ""));
+            begunShards.remove(shardDirectory(part, INCOMPLETE));
+            wholeShards++;
+        }
+        TableName table = part.table().name();
+        if (missingParts.merge(table, -1, Integer::sum) == 0) {
+            DurableFile.forceDirectory(tableDirectory(table, INCOMPLETE));
+            Files.move(tableDirectory(table, INCOMPLETE), tableDirectory(table, ""));
+        }
+    }
+
+    /** Removes the marker and reports the result. Called when all parts were found intact. */
+    synchronized void complete() throws IOException {
+        if (file.isPresent()) {
+            deliverFile(file.get());
+        }
+        DurableFile.forceDirectory(directory);
+        Files.delete(directory.resolve(MARKER));
+        DurableFile.forceDirectory(directory);
+        complete = true;
+        if (file.isEmpty()) {
+            long files = parts.stream().flatMap(part -> part.shard().stream()).mapToLong(ManifestShard::entries).sum();
+            output.fields(json -> json.field("files", files));
+            output.line("Extracted and verified " + Wording.count(files, "file") + " of " + Wording.count(wholeShards, "shard") + ":");
+            if (parts.size() == 1 && wholeShards == 1) {
+                output.line("  " + TypedPaths.show(tableDirectory(parts.get(0).table().name(), "")) + "/" + parts.get(0).shard().orElseThrow().id());
+            } else {
+                tables().forEach(table -> output.line("  " + TypedPaths.show(tableDirectory(table, ""))));
+            }
+        }
+    }
+
+    private void deliverFile(String path) throws IOException {
+        if (!fileFound) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND, "--file: '" + path + "' (expected: a file of the shard, as show --files lists it)");
+        }
+        BackupPart shard = parts.get(0);
+        Path staged = shardDirectory(shard, INCOMPLETE).resolve(path);
+        Path delivered = Files.move(staged, directory.resolve(staged.getFileName()));
+        FileTree.delete(tableDirectory(shard.table().name(), INCOMPLETE));
+        output.fields(json -> json.field("files", 1).field("file", TypedPaths.show(delivered)));
+        output.line("Extracted and verified " + TypedPaths.show(delivered));
+    }
+
+    /** After a failure, removes what is not verified. If no shard is whole, removes all, so that the same command can run again. */
+    @Override
+    public synchronized void close() throws IOException {
+        if (complete) {
+            return;
+        }
+        if (wholeShards == 0) {
+            for (TableName table : begunTables) {
+                FileTree.delete(tableDirectory(table, isWhole(table) ? "" : INCOMPLETE));
+            }
+            Files.deleteIfExists(directory.resolve(MARKER));
+            output.note("Nothing was extracted.");
+            return;
+        }
+        output.note("The extraction is incomplete: " + TypedPaths.show(directory) + " has " + Wording.count(wholeShards, "verified shard")
+                + ". Tables that lack something have " + INCOMPLETE + " in their names, or are missing: "
+                + Wording.names(tables().stream().filter(table -> !isWhole(table)).toList(), Wording.MAX_NAMES) + ".");
+        for (Path shard : begunShards) {
+            FileTree.delete(shard);
+        }
+    }
+
+    private boolean isWhole(TableName table) {
+        return missingParts.getOrDefault(table, 0) == 0;
+    }
+
+    private List<TableName> tables() {
+        return parts.stream().map(BackupPart::table).map(ManifestTable::name).distinct().toList();
+    }
+
+    private Path tableDirectory(TableName table, String suffix) {
+        return directory.resolve(table.encoded() + suffix);
+    }
+
+    private Path shardDirectory(BackupPart part, String suffix) {
+        return tableDirectory(part.table().name(), INCOMPLETE).resolve(part.shard().orElseThrow().id() + suffix);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.outrigger.backup.tool;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * All that the tool gets from its process.
+ *
+ * @param out not a {@link PrintStream}, which would hide a closed pipe and a full disk
+ * @param terminal whether {@code err} is a terminal
+ * @param directory the working directory
+ */
+record Invocation(
+        List<String> arguments,
+        Map<String, String> variables,
+        Path directory,
+        OutputStream out,
+        PrintStream err,
+        boolean terminal) {
+
+    /** Linux has here as bytes what Java has decoded by the locale. The POSIX locale loses all characters beyond ASCII. */
+    private static final Path PROCESS = Path.of("/proc/self");
+
+    static Invocation ofProcess(String[] arguments) {
+        return new Invocation(
+                recover(List.of(arguments)),
+                System.getenv(),
+                workingDirectory(),
+                new FileOutputStream(FileDescriptor.out),
+                new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8),
+                !"dumb".equals(System.getenv("TERM")) && errorsGoToTerminal());
+    }
+
+    private static List<String> recover(List<String> arguments) {
+        if (arguments.stream().noneMatch(TypedPaths::hasLostCharacters)) {
+            return arguments;
+        }
+        try {
+            List<String> all = List.of(Files.readString(PROCESS.resolve("cmdline"), ISO_8859_1).split("\0", -1));
+            List<String> recovered = new ArrayList<>();
+            for (String argument : all.subList(Math.max(0, all.size() - 1 - arguments.size()), all.size() - 1)) {
+                byte[] bytes = argument.getBytes(ISO_8859_1);
+                if (!new String(bytes, US_ASCII).equals(arguments.get(recovered.size()))) {
+                    return arguments; // They came from a file, or the locale is another.
+                }
+                recovered.add(new String(bytes, UTF_8));
+            }
+            return recovered.size() == arguments.size() ? recovered : arguments;
+        } catch (IOException e) {
+            return arguments; // A path that has lost a character is refused later.
+        }
+    }
+
+    private static Path workingDirectory() {
+        try {
+            return PROCESS.resolve("cwd").toRealPath();
+        } catch (IOException e) {
+            return Path.of("").toAbsolutePath();
+        }
+    }
+
+    private static boolean errorsGoToTerminal() {
+        try {
+            return Files.readSymbolicLink(PROCESS.resolve("fd/2")).toString().matches("/dev/(pts/|tty|console).*");
+        } catch (IOException | UnsupportedOperationException e) {
+            return hasConsole();
+        }
+    }
+
+    /** JDK 22 to 24 have a console without a terminal, too. */
+    @SuppressWarnings("SystemConsoleNull") // as before JDK 22 and since 25
+    private static boolean hasConsole() {
+        Console console = System.console();
+        try {
+            return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException e) {
+            return true;
+        }
+    }
+}

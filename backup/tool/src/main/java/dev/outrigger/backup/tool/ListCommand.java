@@ -1,0 +1,190 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.catalog.BackupEntry;
+import dev.outrigger.backup.internal.catalog.EntryStatus;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredManifests;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command {@code list}. It reads without the key first, so that a backup with another signature shows its time and writer too. */
+@Command(name = "list", description = "Lists the backups at a location, the newest first.")
+final class ListCommand extends LocationCommand {
+
+    private static final int MAX_TABLES = 3;
+    private static final String NOT_CHECKED = "not_checked";
+    private static final String INVALID = "invalid";
+
+    @Option(names = "--writer", paramLabel = "NAME", description = "Only the backups of this writer.")
+    private @Nullable String writer;
+
+    /**
+     * A line of the list.
+     *
+     * @param error why the manifest cannot be read
+     */
+    private record Row(BackupEntry backup, String status, String signature, Optional<String> error) {
+
+        String state() {
+            return error.isPresent()
+                    ? status.replace('_', ' ')
+                    : (signature.equals(INVALID) ? "not signed with this key; " : "") + Wording.state(backup);
+        }
+    }
+
+    @Override
+    void run(OpenLocation at, Output output, Invocation invocation) throws IOException {
+        BackupRepository repository = at.withoutKey();
+        List<BackupId> locked = new ArrayList<>();
+        List<BackupEntry> all = BackupCatalog.listAll(repository, (file, object) -> {
+            if (file instanceof RepositoryFile.LockName lock) {
+                locked.add(lock.id());
+            }
+        });
+        List<Row> rows = rows(at, all.stream().filter(this::isWanted).toList());
+
+        output.array("backups");
+        rows.forEach(row -> output.element(json -> {
+            Wording.write(json, row.backup(), row.status());
+            json.field("signature", row.signature()).field("error", row.error().orElse(null));
+        }));
+        if (rows.isEmpty()) {
+            output.line("No backups" + (writer == null ? "" : " of writer '" + writer + "'") + " at " + at.location());
+        } else {
+            printTable(output, rows);
+            output.note("No data was read: the state is what nodes have recorded. The command verify reads a backup.");
+            if (!at.hasKey()) {
+                output.note("Signatures were not checked: give " + KeyFile.OPTION + " if the backups are signed.");
+            }
+        }
+        noteOthers(output, all, rows);
+        reportUnfinished(output, repository, locked);
+        at.reportBackupsBelow();
+        requireTrustworthy(at, all, rows);
+    }
+
+    private boolean isWanted(BackupEntry backup) {
+        return writer == null || Wording.writer(backup).equals(Optional.of(writer));
+    }
+
+    private static List<Row> rows(OpenLocation at, List<BackupEntry> backups) throws IOException {
+        List<BackupEntry> checked = at.hasKey() ? BackupCatalog.listAll(at.repository(), (file, object) -> {}) : List.of();
+        Set<BackupId> valid = ids(checked, false);
+        Set<BackupId> invalid = ids(checked, true);
+        List<Row> rows = new ArrayList<>();
+        for (BackupEntry backup : backups) {
+            String signature = valid.contains(backup.id()) ? "valid" : invalid.contains(backup.id()) ? INVALID : NOT_CHECKED;
+            rows.add(
+                    backup.status() == EntryStatus.CORRUPT
+                            ? withoutManifest(at.withoutKey(), backup)
+                            : new Row(backup, backup.status().label(), signature, Optional.empty()));
+        }
+        return rows;
+    }
+
+    /** A manifest that the store has not returned is neither accepted nor refused. */
+    private static Set<BackupId> ids(List<BackupEntry> backups, boolean refused) {
+        return backups.stream()
+                .filter(backup -> backup.error().isEmpty() && (backup.status() == EntryStatus.CORRUPT) == refused)
+                .map(BackupEntry::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** The catalog calls all of these corrupt, and does not keep the reason. */
+    private static Row withoutManifest(BackupRepository repository, BackupEntry backup) throws IOException {
+        if (backup.error().isPresent()) {
+            return new Row(backup, "unread", NOT_CHECKED, backup.error().map(ToolException::reword));
+        }
+        try {
+            repository.manifests().read(backup.id());
+            return new Row(backup, "unread", NOT_CHECKED, Optional.of("the manifest has just changed; list again"));
+        } catch (BadManifestException e) {
+            String status = e.kind() == BadManifestException.Kind.NEWER_FORMAT ? "newer_format" : backup.status().label();
+            return new Row(backup, status, NOT_CHECKED, Optional.ofNullable(e.getMessage()));
+        }
+    }
+
+    private static void printTable(Output output, List<Row> rows) {
+        boolean severalProducts = rows.stream().flatMap(row -> row.backup().product().stream()).map(Product::name).distinct().count() > 1;
+        List<List<String>> table = new ArrayList<>();
+        table.add(new ArrayList<>(List.of("ID", "TIME", "WRITER", "PRODUCT", "TABLES", "SIZE", "STATE")));
+        for (Row row : rows) {
+            BackupEntry backup = row.backup();
+            table.add(new ArrayList<>(List.of(
+                    backup.id().clientId(),
+                    backup.timestamp().map(Wording::time).orElse(Wording.NONE),
+                    Wording.writer(backup).orElse(Wording.NONE),
+                    backup.product().map(Product::name).orElse(Wording.NONE),
+                    row.error().isPresent() ? Wording.NONE : Wording.names(backup.tables(), MAX_TABLES),
+                    backup.sizeBytes().isPresent() ? Wording.size(backup.sizeBytes().getAsLong()) : Wording.NONE,
+                    row.state())));
+        }
+        if (!severalProducts) {
+            int product = table.get(0).indexOf("PRODUCT");
+            table.forEach(cells -> cells.remove(product));
+        }
+        output.table(table);
+    }
+
+    private void noteOthers(Output output, List<BackupEntry> all, List<Row> rows) {
+        rows.stream()
+                .filter(row -> row.error().isPresent())
+                .limit(Wording.MAX_NAMES)
+                .forEach(row -> output.note(row.backup().id().clientId() + ": " + row.error().orElseThrow()));
+        if (rows.size() < all.size()) {
+            List<String> writers = all.stream()
+                    .filter(backup -> !isWanted(backup))
+                    .map(backup -> Wording.writer(backup).orElse("(unknown)"))
+                    .distinct()
+                    .toList();
+            output.note("Left out: " + Wording.count(all.size() - rows.size(), "backup") + " of "
+                    + Wording.names(writers, Wording.MAX_NAMES) + ".");
+        }
+    }
+
+    private static void reportUnfinished(Output output, BackupRepository repository, List<BackupId> locked)
+            throws IOException {
+        List<String> unfinished = new ArrayList<>();
+        for (BackupId id : locked) {
+            // A node that has ended between its last two steps leaves a lock beside the manifest.
+            if (repository.manifests().state(id) == StoredManifests.State.ABSENT) {
+                unfinished.add(id.clientId());
+            }
+        }
+        output.fields(json -> json.strings("unfinished", unfinished));
+        if (!unfinished.isEmpty()) {
+            output.note("Unfinished, and so not listed: " + Wording.names(unfinished, Wording.MAX_NAMES) + ".");
+        }
+    }
+
+    /** A damaged backup is a line of the list. But a script must notice a list with gaps, and a key that is of no use here. */
+    private static void requireTrustworthy(OpenLocation at, List<BackupEntry> all, List<Row> rows) throws IOException {
+        long unread = all.stream().filter(backup -> backup.error().isPresent()).count();
+        if (unread > 0) {
+            throw new ToolException(
+                    ExitCode.STORE, "the store has not returned " + Wording.count(unread, "manifest") + ", so the list may lack the best backup");
+        }
+        List<Row> checked = rows.stream().filter(row -> !row.signature().equals(NOT_CHECKED)).toList();
+        if (!checked.isEmpty() && checked.stream().allMatch(row -> row.signature().equals(INVALID))) {
+            BackupId newest = checked.get(0).backup().id();
+            try {
+                at.repository().manifests().read(newest);
+            } catch (BadManifestException e) {
+                ToolException refusal = at.refusal(newest, e);
+                throw new ToolException(refusal.code(), "the key fits no listed backup: " + refusal.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Map;
+import java.util.Optional;
+
+/** The location that a command reads, with the key if there is one. Finds a backup, or says why it cannot be read. Used by one thread. */
+final class OpenLocation {
+
+    private final ReadOnlyStores stores;
+    private final Location location;
+    private final Optional<KeyFile> key;
+    private final Output output;
+
+    OpenLocation(ReadOnlyStores stores, Location location, Optional<KeyFile> key, Output output) {
+        this.stores = stores;
+        this.location = location;
+        this.key = key;
+        this.output = output;
+    }
+
+    Location location() {
+        return location;
+    }
+
+    /** To a store, a directory that is missing has no backups yet. To an operator, it is a typing error or a disk that is not mounted. */
+    void requireExists() {
+        if (!(location instanceof FileLocation file)) {
+            return;
+        }
+        Path directory = file.directory();
+        String name = "LOCATION: " + TypedPaths.show(directory);
+        try {
+            if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {
+                throw new ToolException(ExitCode.USAGE, name + " is a file (expected: the directory that contains the backups)");
+            }
+        } catch (NoSuchFileException e) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND, name + " does not exist (expected: a directory on a mounted disk, or s3://bucket/prefix)");
+        } catch (IOException e) {
+            throw new ToolException(
+                    ExitCode.STORE, name + ": " + ToolException.reason(e) + " (expected: a directory that this user may read)", e);
+        }
+    }
+
+    boolean hasKey() {
+        return key.isPresent();
+    }
+
+    /** Returns the repository, which accepts only what the key has signed if there is one. */
+    BackupRepository repository() throws IOException {
+        return repository(key.map(file -> ManifestSigner.with(file.key())).orElse(ManifestSigner.NONE));
+    }
+
+    /** Returns a repository that checks no signature. */
+    BackupRepository withoutKey() throws IOException {
+        return repository(ManifestSigner.NONE);
+    }
+
+    private BackupRepository repository(ManifestSigner signer) throws IOException {
+        return new BackupRepository(location, stores.open(location), signer);
+    }
+
+    /**
+     * Reads the manifest of a backup, and reports whether its signature was checked.
+     *
+     * @param typed an id, or the name or path of a manifest
+     */
+    Manifest backup(String typed) throws IOException {
+        BackupId id = id(typed.strip());
+        Manifest manifest;
+        try {
+            Optional<Manifest> stored = repository().manifests().read(id);
+            if (stored.isEmpty()) {
+                throw absent(id);
+            }
+            manifest = stored.get();
+        } catch (BadManifestException e) {
+            throw refusal(id, e);
+        }
+        if (!manifest.status().isBackup()) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND,
+                    "backup " + id.clientId() + (manifest.status() == ManifestStatus.ABORTED ? " was never finished" : " was deleted")
+                            + "; " + new BackupNames(id).manifest() + " is its tombstone. The command list shows the backups");
+        }
+        output.fields(json -> json.field("signature", hasKey() ? "valid" : "not_checked"));
+        output.note(hasKey() ? "The signature is valid." : "The signature was not checked: give " + KeyFile.OPTION + " if the backup is signed.");
+        return manifest;
+    }
+
+    /** An id means the last backup that has had it, as in a request. A file name means that file. */
+    private BackupId id(String typed) throws IOException {
+        Optional<BackupId> ofFile = BackupNames.idOfManifest(typed.substring(typed.lastIndexOf('/') + 1));
+        if (ofFile.isPresent()) {
+            return ofFile.get();
+        }
+        try {
+            BackupId id = new BackupId(typed);
+            return id.use() > 1 ? id : repository().manifests().latest(id);
+        } catch (IllegalArgumentException e) {
+            throw new ToolException(ExitCode.USAGE, "ID: '" + typed + "' (expected: an id that the command list shows)");
+        }
+    }
+
+    private ToolException absent(BackupId id) throws IOException {
+        if (repository().locks().isLocked(id)) {
+            return new ToolException(
+                    ExitCode.NOT_FOUND,
+                    "backup " + id.clientId() + " is unfinished: it is being written, or its node has ended. It cannot be read; use another one");
+        }
+        reportBackupsBelow();
+        return new ToolException(
+                ExitCode.NOT_FOUND, "ID: '" + id + "' (expected: a backup at " + location + "). The command list shows them");
+    }
+
+    void reportBackupsBelow() throws IOException {
+        BackupsBelow.search(stores, location).report(output);
+    }
+
+    /** Says why a manifest was refused. */
+    ToolException refusal(BackupId id, BadManifestException failure) throws IOException {
+        String backup = "backup " + id.clientId();
+        return switch (failure.kind()) {
+            case MALFORMED -> new ToolException(
+                    ExitCode.DAMAGED, backup + " is damaged: " + new BackupNames(id).manifest() + ": " + failure.getMessage());
+            case NEWER_FORMAT -> new ToolException(ExitCode.NEWER_FORMAT, backup + ": " + failure.getMessage());
+            case UNSIGNED -> new ToolException(
+                    ExitCode.SIGNATURE,
+                    backup + " is not signed. If it is older than the key, leave out " + KeyFile.OPTION);
+            case WRONG_SIGNATURE -> new ToolException(
+                    ExitCode.SIGNATURE, "the signature of " + backup + " does not fit the key. " + remedyForKey(id));
+        };
+    }
+
+    private String remedyForKey(BackupId id) throws IOException {
+        for (Map.Entry<String, SigningKey> other : key.orElseThrow().withOtherLineEnds().entrySet()) {
+            try {
+                if (repository(ManifestSigner.with(other.getValue())).manifests().read(id).isPresent()) {
+                    return "It fits the key " + other.getKey() + ". Correct the file: each byte counts, also for a node";
+                }
+            } catch (BadManifestException e) {
+                // It is not this one either.
+            }
+        }
+        return "It was signed with another key, or its manifest was changed. Without " + KeyFile.OPTION
+                + " the tool reads it, and checks only that the files fit the manifest";
+    }
+}

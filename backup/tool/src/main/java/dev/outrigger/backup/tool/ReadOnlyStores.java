@@ -1,0 +1,70 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.backup.store.AllowedLocations;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.S3Location;
+import dev.outrigger.backup.store.file.DirectoryStore;
+import dev.outrigger.backup.store.s3.PartBuffers;
+import dev.outrigger.backup.store.s3.S3Connection;
+import dev.outrigger.backup.store.s3.S3Environment;
+import dev.outrigger.backup.store.s3.S3Store;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Opens stores for reading. Unlike a node, it has no roots, probes nothing and removes no leftovers. Used by one thread. */
+final class ReadOnlyStores implements AutoCloseable {
+
+    private final Optional<String> endpoint;
+    private final Optional<String> region;
+    private final Map<String, String> variables;
+
+    private @Nullable S3Connection connection;
+
+    ReadOnlyStores(Optional<String> endpoint, Optional<String> region, Map<String, String> variables) {
+        this.endpoint = endpoint;
+        this.region = region;
+        this.variables = variables;
+    }
+
+    /** Returns a store, which holds nothing that must be closed. */
+    ReadOnlyStore open(Location location) throws IOException {
+        if (location instanceof FileLocation directory) {
+            return new ReadOnlyStore(new DirectoryStore(directory, AllowedLocations.of(List.of(directory))));
+        }
+        if (connection == null) {
+            S3Environment environment = new S3Environment(System::getProperty, variables::get);
+            // Only an upload would use the buffers and their directory.
+            connection = S3Connection.open(settings(environment), new PartBuffers(Path.of("unused"), 1), environment);
+        }
+        return new ReadOnlyStore(new S3Store(connection, (S3Location) location));
+    }
+
+    private S3Settings settings(S3Environment environment) {
+        try {
+            S3Settings.Builder given = S3Settings.builder();
+            endpoint.map(URI::create).ifPresent(given::endpoint);
+            region.ifPresent(given::region);
+            return environment.complete(given.build());
+        } catch (IllegalArgumentException e) {
+            // Without the cause, which may quote a password.
+            throw new ToolException(
+                    ExitCode.USAGE,
+                    "the settings for S3 are malformed (expected: http://host:port or https://host:port in --s3-endpoint or"
+                            + " AWS_ENDPOINT_URL, a name in --s3-region, and well-formed profile files)");
+        }
+    }
+
+    @Override
+    public void close() {
+        if (connection != null) {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.archive.ArchiveDestination;
+import dev.outrigger.backup.internal.archive.tar.ZstdNativeLibrary;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.TableMetadata;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.internal.verify.PartReceiver;
+import dev.outrigger.backup.internal.verify.Verification;
+import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.ops.UnsupportedLibraryException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Reads parts of a backup with the library's verification, and reports those that are damaged or were not returned. Used once. */
+final class Reading {
+
+    private static final String UNREAD = "unread";
+    private static final int MAX_PARALLEL_SHARDS = 4;
+
+    /** An archive of an earlier version can list all its files at once. */
+    private static final long HEAP_BYTES_PER_SHARD = 64 << 20;
+
+    private final OpenLocation at;
+    private final Manifest backup;
+    private final List<BackupPart> parts;
+    private final Map<ObjectName, Finding> findings = new ConcurrentHashMap<>();
+
+    Reading(OpenLocation at, Manifest backup, List<BackupPart> parts) {
+        this.at = at;
+        this.backup = backup;
+        this.parts = parts;
+    }
+
+    private record Finding(BackupPart part, String state, String reason) {}
+
+    /** Reads several shards at once, with a progress bar on a terminal. */
+    void inParallel(PartReceiver receiver, Invocation invocation) throws IOException {
+        long fitting = Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_SHARD;
+        try (Progress progress = new Progress(Optional.of(invocation.err()).filter(any -> invocation.terminal()))) {
+            read(receiver, progress, (int) Math.max(1, Math.min(MAX_PARALLEL_SHARDS, fitting)));
+        }
+    }
+
+    /** Reads one part after the other, for a receiver that prints. */
+    void inOrder(PartReceiver receiver) throws IOException {
+        read(receiver, new Progress(Optional.empty()), 0);
+    }
+
+    private void read(PartReceiver receiver, Progress progress, int parallelShards) throws IOException {
+        loadZstd();
+        BackupRepository repository = at.repository();
+        try {
+            new Verification(repository, progress, Throttle.NONE, parallelShards)
+                    .read(backup, parts, new Recorder(repository, receiver));
+        } catch (RejectedRequestException e) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND, "backup " + backup.id().clientId() + " was deleted while it was read; use another one");
+        } catch (BadManifestException e) {
+            throw at.refusal(backup.id(), e);
+        }
+    }
+
+    private static void loadZstd() {
+        try {
+            ZstdNativeLibrary.load(Path.of(System.getProperty("java.io.tmpdir")));
+        } catch (UnsupportedLibraryException e) {
+            throw new ToolException(
+                    ExitCode.FAILED,
+                    "the native library of zstd cannot be loaded (expected: java -Djava.io.tmpdir=DIRECTORY with a directory"
+                            + " that can be written and is not mounted noexec)",
+                    e);
+        }
+    }
+
+    /** Reports the findings, and throws if there are any. Damage outweighs a failure of the store, since it stays. */
+    void requireIntact(Output output) {
+        List<Finding> found = parts.stream()
+                .flatMap(part -> Optional.ofNullable(findings.get(part.file().name())).stream())
+                .toList();
+        output.array("findings");
+        found.forEach(finding -> report(output, finding));
+        long unread = found.stream().filter(finding -> finding.state().equals(UNREAD)).count();
+        String ofAll = " of " + Wording.count(parts.size(), "file");
+        if (found.size() > unread) {
+            throw new ToolException(
+                    ExitCode.DAMAGED,
+                    "backup " + backup.id().clientId() + " is damaged: " + (found.size() - unread) + ofAll
+                            + " missing or corrupt. Take those tables or shards from another backup");
+        }
+        if (unread > 0) {
+            throw new ToolException(
+                    ExitCode.STORE, "the store has not returned " + unread + ofAll + ", which may be intact; try again");
+        }
+    }
+
+    private static void report(Output output, Finding finding) {
+        BackupPart part = finding.part();
+        output.line(finding.state() + ": " + part.file().name() + " (table " + part.table().name() + ", "
+                + part.shard().map(shard -> "shard " + shard.describe()).orElse("metadata") + "): " + finding.reason());
+        output.element(json -> json.field("file", part.file().name().value())
+                .field("table", part.table().name().value())
+                .anyField("shard", part.shard().map(ManifestShard::id).orElse(null))
+                .field("state", finding.state())
+                .field("reason", finding.reason()));
+    }
+
+    /** Records the findings, and passes everything on. */
+    private final class Recorder implements PartReceiver {
+
+        private final BackupRepository repository;
+        private final PartReceiver receiver;
+
+        Recorder(BackupRepository repository, PartReceiver receiver) {
+            this.repository = repository;
+            this.receiver = receiver;
+        }
+
+        @Override
+        public void metadata(TableMetadata metadata) throws IOException {
+            receiver.metadata(metadata);
+        }
+
+        @Override
+        public ArchiveDestination destination(BackupPart shard) throws IOException {
+            return receiver.destination(shard);
+        }
+
+        @Override
+        public void ended(BackupPart part, Optional<DamagedFile> damage) throws IOException {
+            damage.ifPresent(file -> findings.put(part.file().name(), new Finding(part, file.state().label(), file.reason())));
+            receiver.ended(part, damage);
+        }
+
+        /** A bad sector or a wrong owner costs one file. If the store does not answer at all, no other file is tried. */
+        @Override
+        public void unread(BackupPart part, StoreException failure) throws IOException {
+            if (repository.stat(new BackupNames(backup.id()).manifest()).isEmpty()) {
+                throw failure;
+            }
+            findings.put(part.file().name(), new Finding(part, UNREAD, ToolException.describe(failure)));
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.archive.ArchiveDestination;
+import dev.outrigger.backup.internal.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.catalog.BackupEntry;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.internal.verify.PartReceiver;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code show}. */
+@Command(name = "show", description = "Shows one backup with its shards.")
+final class ShowCommand extends LocationCommand {
+
+    @Parameters(index = "1", paramLabel = "ID", description = ID)
+    private String id = "";
+
+    @Option(names = "--files", description = "Also lists the files of the shards. This reads their archives.")
+    private boolean files;
+
+    @Mixin
+    private Selection selection = new Selection();
+
+    @Override
+    void run(OpenLocation at, Output output, Invocation invocation) throws IOException {
+        Manifest backup = at.backup(id);
+        List<BackupPart> shards = selection.parts(backup, output).stream()
+                .filter(part -> part.shard().isPresent())
+                .toList();
+        showBackup(output, backup, BackupCatalog.entry(at.repository(), backup));
+        showRecord(output, at.repository().verifications().last(backup.id()));
+        showShards(output, shards);
+        if (files) {
+            showFiles(output, new Reading(at, backup, shards));
+        } else {
+            output.note("No data was read: the state is what nodes have recorded. The command verify reads the backup.");
+        }
+    }
+
+    private static void showBackup(Output output, Manifest backup, BackupEntry entry) {
+        output.fields(json -> {
+            Wording.write(json, entry, entry.status().label());
+            json.field("product_version", backup.product().version()).field("raw_bytes", backup.rawBytes());
+        });
+        output.table(List.of(
+                List.of("Backup", backup.id().clientId()),
+                List.of("Location", entry.location()),
+                List.of("Time", Wording.time(backup.timestamp())),
+                List.of("Writer", Wording.writer(entry).orElse(Wording.NONE)),
+                List.of("Product", backup.product().name() + " " + backup.product().version()),
+                List.of("Tables", Wording.names(entry.tables(), Integer.MAX_VALUE)),
+                List.of("Size", Wording.size(backup.sizeBytes()) + ", uncompressed " + Wording.size(backup.rawBytes())),
+                List.of("State", Wording.state(entry))));
+    }
+
+    private static void showRecord(Output output, Optional<VerificationRecord> last) {
+        output.fields(json -> json.optionalObject("verification", last, (fields, record) -> record.write(fields)));
+        last.ifPresent(record -> record.result().findings().forEach(finding -> output.note(
+                "Node " + record.node() + " has found " + finding.file() + " " + finding.state().label() + ".")));
+    }
+
+    private static void showShards(Output output, List<BackupPart> shards) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("TABLE", "SHARD", "FILES", "SIZE", "UNCOMPRESSED", "NODE", "ARCHIVE"));
+        output.array("shards");
+        for (BackupPart part : shards) {
+            ManifestShard shard = part.shard().orElseThrow();
+            String table = part.table().name().value();
+            output.element(json -> shard.write(json.field("table", table)));
+            rows.add(List.of(
+                    table,
+                    shard.describe(),
+                    Long.toString(shard.entries()),
+                    Wording.size(shard.file().bytes()),
+                    Wording.size(shard.rawBytes()),
+                    shard.node(),
+                    shard.file().name().value()));
+        }
+        output.line("");
+        output.table(rows);
+    }
+
+    /** Prints each file when it is met: a shard can have millions. */
+    private static void showFiles(Output output, Reading reading) throws IOException {
+        output.array("files");
+        reading.inOrder(new PartReceiver() {
+            @Override
+            public ArchiveDestination destination(BackupPart part) {
+                String table = part.table().name().value();
+                ManifestShard shard = part.shard().orElseThrow();
+                output.line("");
+                output.line("Table " + table + ", shard " + shard.describe() + ":");
+                return ArchiveDestination.discarding().filtered((path, bytes) -> {
+                    output.line(" ".repeat(Math.max(0, 14 - Long.toString(bytes).length())) + bytes + "  " + path);
+                    output.element(json -> json.field("table", table)
+                            .field("shard", shard.id())
+                            .field("path", path)
+                            .field("bytes", bytes));
+                    return false;
+                });
+            }
+        });
+        reading.requireIntact(output);
+    }
+}

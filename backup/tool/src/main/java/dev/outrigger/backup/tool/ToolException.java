@@ -1,0 +1,74 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.AccessDeniedException;
+import org.jspecify.annotations.Nullable;
+
+/** Ends a command with an exit code, and a message that has cause and remedy. Unchecked, so that it passes through the library's readers. */
+final class ToolException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final ExitCode code;
+
+    ToolException(ExitCode code, String message) {
+        this(code, message, null);
+    }
+
+    ToolException(ExitCode code, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.code = code;
+    }
+
+    /** Decides what any failure means for the operator. */
+    static ToolException of(Throwable failure) {
+        if (failure instanceof ToolException known) {
+            return known;
+        }
+        if (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError) {
+            return new ToolException(ExitCode.FAILED, "there is not enough memory; give java more with -Xmx", failure);
+        }
+        if (failure instanceof StoreException store) {
+            return new ToolException(ExitCode.STORE, describe(store), failure);
+        }
+        return new ToolException(ExitCode.FAILED, "unexpected failure: " + failure + "; --verbose has more", failure);
+    }
+
+    static String describe(StoreException failure) {
+        return reword(failure instanceof ArchivedObjectsException archived ? archived.describeAll() : failure.describe());
+    }
+
+    /** The stores speak of a node, its settings and its log. The tool has options instead. */
+    static String reword(String message) {
+        return message
+                .replace(
+                        "some in the settings, or where the AWS SDK looks for them",
+                        "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with a profile that has keys or a role")
+                .replace("in s3-region", "in --s3-region or AWS_REGION")
+                .replace("that listens at its address", "that listens at the address in --s3-endpoint or AWS_ENDPOINT_URL")
+                .replace("one within the time limits of S3Settings", "a store that answers")
+                .replace("this node may read and write", "this user may read")
+                .replace("this node", "this machine")
+                .replace("the log has", "--verbose has");
+    }
+
+    /** Returns what the operating system says, without a path. */
+    static String reason(IOException failure) {
+        if (failure instanceof NoSuchFileException) {
+            return "No such file or directory";
+        }
+        if (failure instanceof AccessDeniedException) {
+            return "Permission denied";
+        }
+        String reason = failure instanceof FileSystemException system ? system.getReason() : failure.getMessage();
+        return reason == null ? failure.getClass().getSimpleName() : reason;
+    }
+
+    ExitCode code() {
+        return code;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.catalog.EntryStatus;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.internal.verify.PartReceiver;
+import java.io.IOException;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code verify}. */
+@Command(name = "verify", description = "Reads every byte of a backup, and names each damaged file.")
+final class VerifyCommand extends LocationCommand {
+
+    @Parameters(index = "1", paramLabel = "ID", description = ID)
+    private String id = "";
+
+    @Override
+    void run(OpenLocation at, Output output, Invocation invocation) throws IOException {
+        Manifest backup = at.backup(id);
+        List<BackupPart> parts = new Selection().parts(backup, output);
+        boolean recordedAsDamaged = BackupCatalog.entry(at.repository(), backup).status() == EntryStatus.DAMAGED;
+        output.fields(json -> json.field("backup_id", backup.id().clientId())
+                .field("files", parts.size())
+                .field("size_bytes", backup.sizeBytes()));
+
+        Reading reading = new Reading(at, backup, parts);
+        reading.inParallel(PartReceiver.NONE, invocation);
+        output.note("The result is not stored, so no node and no list shows it.");
+        reading.requireIntact(output);
+
+        output.line("Backup " + backup.id().clientId() + " is intact: " + Wording.count(backup.completedTables().size(), "table")
+                + ", " + Wording.count(backup.shardCount(), "shard") + ", " + Wording.size(backup.sizeBytes())
+                + ". Every byte was read, and all lengths and checksums are right.");
+        if (recordedAsDamaged) {
+            output.note("A node has found it damaged earlier. It is listed so until a node verifies it again.");
+        }
+    }
+}

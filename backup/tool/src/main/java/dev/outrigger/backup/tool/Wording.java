@@ -1,0 +1,85 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.catalog.BackupEntry;
+import dev.outrigger.backup.internal.catalog.EntryStatus;
+import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.json.JsonWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** How all commands show sizes, times, names and backups. */
+final class Wording {
+
+    /** Stands for an absent value in a table. */
+    static final String NONE = "-";
+
+    /** The number of names in a message. */
+    static final int MAX_NAMES = 10;
+
+    private static final List<String> UNITS = List.of("kB", "MB", "GB", "TB", "PB", "EB");
+
+    private Wording() {}
+
+    static String size(long bytes) {
+        if (bytes < 1_000) {
+            return bytes + " B";
+        }
+        int unit = 0;
+        double value = bytes / 1e3;
+        for (; value >= 999.95; value /= 1e3) {
+            unit++;
+        }
+        return String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(unit));
+    }
+
+    /** Always in UTC, as in ids and in the answers of a node. */
+    static String time(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /** Returns the first names, and how many others there are. */
+    static String names(Collection<?> names, int most) {
+        String first = names.stream().limit(most).map(Object::toString).collect(Collectors.joining(", "));
+        return names.isEmpty() ? "none" : first + (names.size() > most ? " and " + (names.size() - most) + " more" : "");
+    }
+
+    static Optional<String> writer(BackupEntry backup) {
+        return backup.origin().map(origin -> origin.writer().value());
+    }
+
+    /** Returns the status, and what nodes have recorded about the backup. */
+    static String state(BackupEntry backup) {
+        String status = backup.status().label();
+        if (backup.status() == EntryStatus.DAMAGED) {
+            return status + backup.verifiedAt().map(time -> ", found " + time(time)).orElse("");
+        }
+        return status + ", "
+                + backup.provenAt()
+                        .map(time -> "proven " + time(time))
+                        .or(() -> backup.verifiedAt().map(time -> "verified " + time(time)))
+                        .orElse("not verified");
+    }
+
+    /** Writes a backup, with the names that the fields have in the list of a node. */
+    static void write(JsonWriter json, BackupEntry backup, String status) {
+        json.field("backup_id", backup.id().clientId())
+                .field("timestamp", backup.timestamp().orElse(null))
+                .field("writer", writer(backup).orElse(null))
+                .field("product", backup.product().map(Product::name).orElse(null))
+                .strings("tables", backup.tables().stream().map(TableName::value).toList())
+                .anyField("size_bytes", backup.sizeBytes().isPresent() ? backup.sizeBytes().getAsLong() : null)
+                .field("status", status)
+                .field("verified_at", backup.verifiedAt().orElse(null))
+                .field("proven_by_restore_at", backup.provenAt().orElse(null));
+    }
+}
