@@ -81,6 +81,16 @@ class S3StoreTest extends ObjectStoreContract {
     }
 
     @Test
+    void theChildrenOfALocationAreThePrefixesDirectlyBelowIt() throws IOException {
+        for (String below : List.of("", "/a", "/b/c", "x")) {
+            at(prefix + below).putIfAbsent(NAME, HELLO);
+        }
+        String location = "s3://" + S3Proxy.BUCKET + "/" + prefix;
+        assertThat(open().children(10)).map(Object::toString).containsExactlyInAnyOrder(location + "/a", location + "/b");
+        assertThat(open().children(1)).hasSize(1);
+    }
+
+    @Test
     void theProbeDetectsThatTheServerVerifiesChecksums() throws Exception {
         assertThat(store().probe("node-1")).isEqualTo(new StoreCapabilities(true, true));
     }

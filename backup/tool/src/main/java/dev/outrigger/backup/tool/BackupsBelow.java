@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ record BackupsBelow(List<Location> locations, boolean complete) {
 
         static Content of(ReadOnlyStore store) throws IOException {
             List<RepositoryFile> ours = new ArrayList<>();
-            var page = store.list("", "", PAGE);
+            List<StoredObject> page = store.list("", "", PAGE);
             page.forEach(object -> RepositoryFile.parse(object.name()).ifPresent(ours::add));
             if (page.size() == PAGE) { // The manifests may follow the archives.
                 return ours.isEmpty() ? MANY_FILES : BACKUPS;

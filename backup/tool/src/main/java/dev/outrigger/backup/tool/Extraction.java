@@ -108,9 +108,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
      */
     static Extraction begin(Path directory, List<BackupPart> parts, Optional<String> file, Output output)
             throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory, DurableFile.ownerOnly(directory, "rwx------"));
-        }
+        DurableFile.createDirectories(directory);
         Files.createFile(directory.resolve(MARKER));
         DurableFile.forceDirectory(directory);
         return new Extraction(directory, parts, file, output);
@@ -181,11 +179,8 @@ final class Extraction implements PartReceiver, AutoCloseable {
             long files = parts.stream().flatMap(part -> part.shard().stream()).mapToLong(ManifestShard::entries).sum();
             output.fields(json -> json.field("files", files));
             output.line("Extracted and verified " + Wording.count(files, "file") + " of " + Wording.count(wholeShards, "shard") + ":");
-            if (parts.size() == 1 && wholeShards == 1) {
-                output.line("  " + TypedPaths.show(tableDirectory(parts.get(0).table().name(), "")) + "/" + parts.get(0).shard().orElseThrow().id());
-            } else {
-                tables().forEach(table -> output.line("  " + TypedPaths.show(tableDirectory(table, ""))));
-            }
+            String shard = parts.size() == 1 ? parts.get(0).shard().map(only -> "/" + only.id()).orElse("") : "";
+            tables().forEach(table -> output.line("  " + TypedPaths.show(tableDirectory(table, "")) + shard));
         }
     }
 

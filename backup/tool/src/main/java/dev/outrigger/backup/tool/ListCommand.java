@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command {@code list}. It reads without the key first, so that a backup with another signature shows its time and writer too. */
+/** The command {@code list}. A backup that the key has not signed is listed with its time and writer too. */
 @Command(name = "list", description = "Lists the backups at a location, the newest first.")
 final class ListCommand extends LocationCommand {
 
@@ -48,12 +48,15 @@ final class ListCommand extends LocationCommand {
     void run(OpenLocation at, Output output, Invocation invocation) throws IOException {
         BackupRepository repository = at.withoutKey();
         List<BackupId> locked = new ArrayList<>();
-        List<BackupEntry> all = BackupCatalog.listAll(repository, (file, object) -> {
+        List<BackupEntry> checked = BackupCatalog.listAll(at.repository(), (file, object) -> {
             if (file instanceof RepositoryFile.LockName lock) {
                 locked.add(lock.id());
             }
         });
-        List<Row> rows = rows(at, all.stream().filter(this::isWanted).toList());
+        List<BackupEntry> all = at.hasKey() && !ids(checked, true).isEmpty()
+                ? BackupCatalog.listAll(repository, (file, object) -> {})
+                : checked;
+        List<Row> rows = rows(repository, all.stream().filter(this::isWanted).toList(), at.hasKey() ? checked : List.of());
 
         output.array("backups");
         rows.forEach(row -> output.element(json -> {
@@ -79,8 +82,8 @@ final class ListCommand extends LocationCommand {
         return writer == null || Wording.writer(backup).equals(Optional.of(writer));
     }
 
-    private static List<Row> rows(OpenLocation at, List<BackupEntry> backups) throws IOException {
-        List<BackupEntry> checked = at.hasKey() ? BackupCatalog.listAll(at.repository(), (file, object) -> {}) : List.of();
+    /** @param checked the list as it is with the key; empty without one */
+    private static List<Row> rows(BackupRepository repository, List<BackupEntry> backups, List<BackupEntry> checked) throws IOException {
         Set<BackupId> valid = ids(checked, false);
         Set<BackupId> invalid = ids(checked, true);
         List<Row> rows = new ArrayList<>();
@@ -88,7 +91,7 @@ final class ListCommand extends LocationCommand {
             String signature = valid.contains(backup.id()) ? "valid" : invalid.contains(backup.id()) ? INVALID : NOT_CHECKED;
             rows.add(
                     backup.status() == EntryStatus.CORRUPT
-                            ? withoutManifest(at.withoutKey(), backup)
+                            ? withoutManifest(repository, backup)
                             : new Row(backup, backup.status().label(), signature, Optional.empty()));
         }
         return rows;

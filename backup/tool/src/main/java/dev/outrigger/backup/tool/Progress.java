@@ -44,7 +44,7 @@ final class Progress implements JobControl, AutoCloseable {
 
     private synchronized void draw(String line) {
         if (!closed) {
-            terminal.orElseThrow().print("\r" + line + " ".repeat(Math.max(0, WIDTH - line.length())) + "\r");
+            terminal.orElseThrow().print("\r" + line + " ".repeat(Math.max(0, WIDTH - line.length())));
         }
     }
 
@@ -58,6 +58,7 @@ final class Progress implements JobControl, AutoCloseable {
 
     private synchronized void erase() {
         draw("");
+        terminal.orElseThrow().print("\r");
         closed = true;
     }
 }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** Reads paths and locations as people type them in a shell, and shows them so that they can be typed again. */
+/** Reads paths and locations as people type them in a shell, whatever the locale. */
 record TypedPaths(Invocation invocation) {
 
     private static final Pattern URL = Pattern.compile("(?is)\\s*(file:|s3:|[a-z][a-z0-9+.-]*://).*");
@@ -58,7 +58,7 @@ record TypedPaths(Invocation invocation) {
     }
 
     /** Resolves a text against a directory in every locale: only a URI gives the JDK bytes. */
-    static Path resolve(Path directory, String text) {
+    private static Path resolve(Path directory, String text) {
         try {
             return directory.resolve(text);
         } catch (InvalidPathException e) {

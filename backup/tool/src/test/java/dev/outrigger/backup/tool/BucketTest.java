@@ -1,0 +1,110 @@
+package dev.outrigger.backup.tool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class BucketTest extends ToolTestBase {
+
+    private static final String AT = " s3://backups/prod/ ";
+
+    private FakeBucket bucket;
+    private TestBackups prod;
+    private Manifest backup;
+
+    @BeforeEach
+    void start() throws Exception {
+        System.setProperty("aws.accessKeyId", "operator");
+        System.setProperty("aws.secretAccessKey", "not-a-secret");
+        bucket = new FakeBucket(backups.directory);
+        prod = new TestBackups(backups.directory.resolve("prod"));
+        backup = prod.small("b1");
+    }
+
+    @AfterEach
+    void stop() {
+        bucket.close();
+        System.clearProperty("aws.accessKeyId");
+        System.clearProperty("aws.secretAccessKey");
+        assertThat(bucket.methods).as("the tool only reads").isSubsetOf("GET", "HEAD");
+    }
+
+    private Run s3(String line) {
+        return Run.in(home, Map.of("AWS_ENDPOINT_URL", bucket.endpoint(), "AWS_REGION", "eu-west-3"), false, line.split(" +"));
+    }
+
+    @Test
+    void allCommandsWorkWithTheUsualVariables() throws Exception {
+        assertThat(s3("list s3://backups").succeeded().out()).contains("No backups at s3://backups\n", "  s3://backups/prod\n");
+        assertThat(s3("list" + AT).succeeded().out()).contains("orders, users");
+        assertThat(s3("show" + AT + "b1 --files --table users").succeeded().out()).contains("sub/b.txt");
+        s3("verify" + AT + "b1").succeeded();
+        s3("extract" + AT + "b1 --to out").succeeded();
+
+        assertThat(home.resolve("out/users/0/a.txt")).hasContent("users 0");
+        assertThat(bucket.authorizations).isNotEmpty().allMatch(header -> header.contains("/eu-west-3/"));
+    }
+
+    @Test
+    void optionsComeBeforeVariables() {
+        Map<String, String> variables = Map.of("AWS_ENDPOINT_URL", "http://127.0.0.1:1", "AWS_REGION", "eu-west-3");
+
+        Run.in(home, variables, false, "--s3-region=auto", "show", AT, "b1", "--s3-endpoint", bucket.endpoint()).succeeded();
+
+        assertThat(bucket.authorizations).isNotEmpty().allMatch(header -> header.contains("/auto/"));
+    }
+
+    @Test
+    void aRefusedFileIsNoDamageAndCostsOnlyItself() throws Exception {
+        bucket.refusals.put("prod/shard-0-orders-b1.tar.zst", "AccessDenied");
+
+        Run run = s3("extract" + AT + "b1 --to out").failed(ExitCode.STORE, "1 of 6 files", "may be intact");
+
+        assertThat(run.out()).contains("unread: shard-0-orders-b1.tar.zst", "s3:GetObject");
+        assertThat(tree("out")).contains("EXTRACTION~incomplete", "orders~incomplete/1/a.txt", "users/0/a.txt").hasSize(9);
+    }
+
+    @Test
+    void aListWithAManifestThatIsRefusedSaysThatItHasAGap() throws Exception {
+        prod.backup("b2");
+        bucket.refusals.put("prod/b2-cluster-metadata.json", "AccessDenied");
+
+        Run list = s3("list" + AT + "--json").failed(ExitCode.STORE, "1 manifest");
+
+        assertThat(list.each("backups", "status")).containsExactly("completed", "unread");
+    }
+
+    @Test
+    void allArchivedObjectsAreNamed() {
+        List<String> archives = backup.files().map(file -> file.name().value()).filter(name -> name.endsWith(".zst")).toList();
+        archives.forEach(name -> bucket.refusals.put("prod/" + name, "InvalidObjectState"));
+
+        assertThat(s3("verify" + AT + "b1").failed(ExitCode.STORE, "Thaw").err()).contains(archives);
+    }
+
+    @Test
+    void aWrongRegionNamesTheOption() {
+        bucket.refusals.put("prod/b1-cluster-metadata.json", "AuthorizationHeaderMalformed");
+
+        s3("show" + AT + "b1").failed(ExitCode.STORE, "--s3-region or AWS_REGION");
+    }
+
+    @Test
+    void aBackupThatIsDeletedMeanwhileIsNotDamaged() {
+        bucket.beforeGet = key -> {
+            if (key.endsWith("orders-b1.tar.zst")) {
+                prod.write(backup.withStatus(ManifestStatus.DELETED));
+                Files.deleteIfExists(prod.directory.resolve("shard-0-users-b1.tar.zst"));
+            }
+        };
+
+        s3("show" + AT + "b1 --files --json").failed(ExitCode.NOT_FOUND, "was deleted while it was read").json();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.outrigger.backup.tool;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** What a run of the tool has printed, and how it has ended. */
+record Run(int code, String out, String err) {
+
+    /** Runs the tool in this process. The directory is the working directory and the home. */
+    static Run in(Path directory, String... arguments) {
+        return in(directory, Map.of("HOME", directory.toString()), false, arguments);
+    }
+
+    static Run in(Path directory, Map<String, String> variables, boolean terminal, String... arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int code = BackupTool.run(
+                new Invocation(List.of(arguments), variables, directory, out, new PrintStream(err, true, UTF_8), terminal));
+        return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
+    }
+
+    /** Prepares a JVM that knows no AWS settings of this machine, and asks no other host. */
+    static ProcessBuilder java(Path directory, String... arguments) {
+        ProcessBuilder process = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m", "-XX:TieredStopAtLevel=1");
+        process.command().addAll(List.of(arguments));
+        process.environment().clear();
+        process.environment()
+                .putAll(Map.of(
+                        "HOME", directory.toString(),
+                        "AWS_EC2_METADATA_DISABLED", "true",
+                        "AWS_ENDPOINT_URL", "http://127.0.0.1:1"));
+        return process.directory(directory.toFile());
+    }
+
+    static Run of(ProcessBuilder builder) throws IOException, InterruptedException {
+        Process process = builder.start();
+        String out = new String(process.getInputStream().readAllBytes(), UTF_8);
+        String err = new String(process.getErrorStream().readAllBytes(), UTF_8);
+        return new Run(process.waitFor(), out, err);
+    }
+
+    Run succeeded() {
+        assertThat(err).isEmpty();
+        assertThat(code).isZero();
+        return this;
+    }
+
+    Run failed(ExitCode expected, String... words) {
+        assertThat(err).startsWith("error: ").contains(words).hasLineCount(1);
+        assertThat(code).as(err).isEqualTo(expected.number());
+        return this;
+    }
+
+    /** Fails if the output has anything but one object. */
+    JsonObject json() {
+        JsonObject json = JsonReader.object(out.getBytes(UTF_8), Integer.MAX_VALUE);
+        assertThat(json.longValue("exit_code")).isEqualTo(code);
+        return json;
+    }
+
+    /** Returns a field of each object in an array. */
+    List<String> each(String array, String field) {
+        return json().objects(array).stream().map(object -> object.string(field)).toList();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.outrigger.backup.tool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SignatureTest extends ToolTestBase {
+
+    private static final String WITH_KEY = " --signing-key-file key";
+
+    @Test
+    void eachCommandSaysWhetherItHasCheckedTheSignature() throws Exception {
+        backups.signWith(TestBackups.KEY);
+        backups.small("b1");
+        Files.writeString(home.resolve("key"), TestBackups.KEY);
+
+        for (String line : List.of("show backups b1", "verify backups b1", "extract backups b1 --to out")) {
+            assertThat(run(line).succeeded().out()).contains("The signature was not checked");
+            assertThat(run(line.replace("out", "out2") + WITH_KEY).succeeded().out()).contains("The signature is valid.");
+        }
+    }
+
+    @Test
+    void anotherKeyIsNoDamageAndHidesNoBackup() throws Exception {
+        backups.small("unsigned");
+        backups.signWith("the key of last year");
+        backups.small("old");
+        backups.write(backups.backup("gone").withStatus(ManifestStatus.DELETED));
+        Files.writeString(home.resolve("key"), TestBackups.KEY);
+
+        run("list backups" + WITH_KEY).failed(ExitCode.SIGNATURE, "fits no listed backup");
+        run("verify backups unsigned" + WITH_KEY).failed(ExitCode.SIGNATURE, "is not signed");
+        run("extract backups old --to out" + WITH_KEY).failed(ExitCode.SIGNATURE, "another key");
+        assertThat(home.resolve("out")).doesNotExist();
+
+        backups.signWith(TestBackups.KEY);
+        backups.small("new");
+        Run list = run("list backups --json" + WITH_KEY).succeeded();
+        assertThat(list.each("backups", "signature")).containsExactly("valid", "invalid", "invalid");
+        assertThat(list.each("backups", "status")).containsOnly("completed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', LF, without the line end", "'', CRLF, without the line end", "LF, '', with LF", "LF, CRLF, with LF"})
+    void aLineEndCountsAsOnANodeAndIsNamed(String ofNode, String ofFile, String words) throws Exception {
+        backups.signWith(keyWith(ofNode));
+        backups.backup("b1");
+
+        Files.writeString(home.resolve("key"), keyWith(ofFile));
+        run("verify backups b1" + WITH_KEY).failed(ExitCode.SIGNATURE, words);
+        Files.writeString(home.resolve("key"), keyWith(ofNode));
+        run("verify backups b1" + WITH_KEY).succeeded();
+    }
+
+    private static String keyWith(String end) {
+        return TestBackups.KEY + end.replace("CR", "\r").replace("LF", "\n");
+    }
+
+    @Test
+    void aShortKeyIsWrongUse() throws Exception {
+        Files.writeString(home.resolve("key"), "short");
+
+        run("list backups" + WITH_KEY).failed(ExitCode.USAGE, "5 bytes");
+    }
+}

@@ -1,0 +1,160 @@
+package dev.outrigger.backup.tool;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.archive.ArchiveHeader;
+import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
+import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.archive.tar.Compression;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.manifest.TableMetadata;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.repository.VerificationRecords;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.spi.ShardFile;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.AllowedLocations;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.file.DirectoryStore;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Writes backups into a directory, with the writers of the library. Each backup is an hour younger than the one before. */
+final class TestBackups {
+
+    static final String KEY = "a key of more than 16 bytes";
+
+    final Path directory;
+
+    ManifestSigner signer = ManifestSigner.NONE;
+    String writer = "node-1";
+    String product = "notes";
+
+    private Instant time = Instant.parse("2026-01-01T00:00:00Z");
+
+    TestBackups(Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory);
+    }
+
+    void signWith(String key) {
+        signer = ManifestSigner.with(SigningKey.of(key.getBytes(UTF_8)));
+    }
+
+    /** Writes the tables {@code orders} with three shards and {@code users} with one. A shard has {@code a.txt} and {@code sub/b.txt}. */
+    Manifest small(String id) throws Exception {
+        return backup(id, table(id, "orders", 3), table(id, "users", 1));
+    }
+
+    ManifestTable table(String id, String name, int shards) throws Exception {
+        return table(id, name, IntStream.range(0, shards)
+                .mapToObj(shard -> List.of(file("a.txt", name + " " + shard), file("sub/b.txt", "b")))
+                .toList());
+    }
+
+    static ShardFile file(String path, String content) {
+        byte[] bytes = content.getBytes(UTF_8);
+        return new ShardFile(path, bytes.length, () -> new ByteArrayInputStream(bytes));
+    }
+
+    ManifestTable table(String id, String name, List<List<ShardFile>> shards) throws Exception {
+        BackupNames names = new BackupNames(new BackupId(id));
+        TableName table = new TableName(name);
+        List<ShardDescription> described = new ArrayList<>();
+        List<ManifestShard> written = new ArrayList<>();
+        for (List<ShardFile> files : shards) {
+            ShardDescription shard = ShardDescription.of(written.size()).withName("part-" + written.size());
+            ObjectName archive = names.shard(table, shard.id());
+            try (OutputStream out = Files.newOutputStream(directory.resolve(archive.value()))) {
+                ArchiveSummary summary = new ShardArchiveWriter(new Compression(1, 0), TransferControl.NONE)
+                        .write(out, new ArchiveHeader(product, "1.0", time, writer, table, shard), files);
+                written.add(ManifestShard.of(shard, archive, summary, writer));
+            }
+            described.add(shard);
+        }
+        byte[] metadata = new TableMetadata(table, TableDescription.NONE, described).encode();
+        Files.write(directory.resolve(names.metadata(table).value()), metadata);
+        return ManifestTable.completed(table, new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata)), written);
+    }
+
+    Manifest backup(String id, ManifestTable... tables) throws IOException {
+        time = time.plusSeconds(3_600);
+        return write(new Manifest(
+                new BackupId(id),
+                time,
+                Optional.of(new BackupOrigin(new WriterName(writer), 1, Optional.empty())),
+                new Product(product, "1.0"),
+                "token",
+                Stream.of(tables).anyMatch(table -> table.error().isPresent()) ? ManifestStatus.PARTIAL : ManifestStatus.COMPLETED,
+                new StoreCapabilities(true, false),
+                "file:///var/backups",
+                List.of(tables)));
+    }
+
+    Manifest write(Manifest manifest) throws IOException {
+        Files.write(directory.resolve(new BackupNames(manifest.id()).manifest().value()), signer.codec().encode(manifest));
+        return manifest;
+    }
+
+    /** Stores what a node has found. */
+    void record(Manifest backup, VerificationName.Outcome outcome, DamagedFile... damaged) throws IOException {
+        FileLocation location = new FileLocation(directory.toString());
+        new VerificationRecords(new DirectoryStore(location, AllowedLocations.of(List.of(location))))
+                .add(
+                        new VerificationRecord(
+                                Instant.parse("2026-02-01T00:00:00Z"), "node-2", VerificationResult.of(backup.id(), "token", 6, List.of(damaged))),
+                        outcome,
+                        new Random(1));
+    }
+
+    void edit(String file, UnaryOperator<String> change) throws IOException {
+        Files.writeString(directory.resolve(file), change.apply(Files.readString(directory.resolve(file))));
+    }
+
+    static void flipByte(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(file, bytes);
+    }
+
+    /** Returns the relative paths of all files below a directory, and of its empty directories. */
+    static List<String> tree(Path root) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.skip(1)
+                    .filter(path -> !Files.isDirectory(path) || Objects.requireNonNull(path.toFile().list()).length == 0)
+                    .map(path -> root.relativize(path).toString())
+                    .sorted()
+                    .toList();
+        }
+    }
+}
