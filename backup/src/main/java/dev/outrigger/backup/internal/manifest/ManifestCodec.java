@@ -85,8 +85,10 @@ public class ManifestCodec {
             signer.verify(document, json.has(SIGNATURE));
             long needed = json.longValue("min_reader_version");
             if (needed > FORMAT) {
-                throw new BadManifestException(Kind.NEWER_FORMAT, "min_reader_version: " + needed + " (expected: <= " + FORMAT
-                        + "): the backup was written by a newer version, which is needed to read it");
+                throw new BadManifestException(
+                        Kind.NEWER_FORMAT,
+                        "min_reader_version: " + needed + " (expected: <= " + FORMAT
+                                + "): the backup was written by a newer version, which is needed to read it");
             }
             return manifest(json, id);
         } catch (JsonFormatException | IllegalArgumentException | ArithmeticException | DateTimeException e) {

@@ -75,15 +75,18 @@ public class ManifestSigner {
         }
         Optional<String> signature = signature(document);
         if (signature.isEmpty()) {
-            throw new BadManifestException(Kind.UNSIGNED, "the manifest is not signed (expected: signed with this host's key)."
-                    + " For a backup that is older than the key, the host can call acceptUnsigned()");
+            throw new BadManifestException(
+                    Kind.UNSIGNED,
+                    "the manifest is not signed (expected: signed with this host's key)."
+                            + " For a backup that is older than the key, the host can call acceptUnsigned()");
         }
         if (!key.get()
                 .verify(
                         document,
                         document.length - SIGNATURE_MEMBER_BYTES,
                         signature.get().getBytes(US_ASCII))) {
-            throw new BadManifestException(Kind.WRONG_SIGNATURE, "the manifest's signature is wrong (expected: signed with this host's key)");
+            throw new BadManifestException(
+                    Kind.WRONG_SIGNATURE, "the manifest's signature is wrong (expected: signed with this host's key)");
         }
     }
 

@@ -113,8 +113,12 @@ public final class Verification {
      */
     public List<DamagedFile> read(Manifest manifest, List<BackupPart> parts, PartReceiver receiver)
             throws IOException, RejectedRequestException, BadManifestException {
-        List<ManifestShard> shards = parts.stream().flatMap(part -> part.shard().stream()).toList();
-        control.phase("verifying " + manifest.id(), shards.stream().mapToLong(ManifestShard::rawBytes).sum(), shards.size());
+        List<ManifestShard> shards =
+                parts.stream().flatMap(part -> part.shard().stream()).toList();
+        control.phase(
+                "verifying " + manifest.id(),
+                shards.stream().mapToLong(ManifestShard::rawBytes).sum(),
+                shards.size());
         List<Optional<StoredObject>> stored =
                 repository.statReadable(parts.stream().map(BackupPart::file).toList(), parallelShards);
         List<Callable<Optional<DamagedFile>>> work = new ArrayList<>();

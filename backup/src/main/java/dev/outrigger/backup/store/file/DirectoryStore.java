@@ -221,7 +221,10 @@ public final class DirectoryStore implements ObjectStore {
             forEachFile(directory(), "", file -> {
                 if (children.size() < limit && Files.isDirectory(file)) {
                     // A URI has the bytes of the name in every locale.
-                    Location.tryParse(location.directory().resolve(file.getFileName()).toUri().toString())
+                    Location.tryParse(location.directory()
+                                    .resolve(file.getFileName())
+                                    .toUri()
+                                    .toString())
                             .ifPresent(children::add);
                 }
             });

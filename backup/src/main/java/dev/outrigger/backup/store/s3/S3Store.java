@@ -147,8 +147,9 @@ public final class S3Store implements ObjectStore {
         S3Pages pages = new S3Pages(bucket, new ListRequest("", "", 1));
         Set<Location> children = new HashSet<>();
         while (pages.hasNext() && children.size() < limit) {
-            pages.nextPrefixes().forEach(prefix -> Location.tryParse("s3://" + bucket.bucketName() + "/" + prefix)
-                    .ifPresent(children::add));
+            pages.nextPrefixes()
+                    .forEach(prefix -> Location.tryParse("s3://" + bucket.bucketName() + "/" + prefix)
+                            .ifPresent(children::add));
         }
         return children.stream().limit(limit).toList();
     }

@@ -86,7 +86,9 @@ class S3StoreTest extends ObjectStoreContract {
             at(prefix + below).putIfAbsent(NAME, HELLO);
         }
         String location = "s3://" + S3Proxy.BUCKET + "/" + prefix;
-        assertThat(open().children(10)).map(Object::toString).containsExactlyInAnyOrder(location + "/a", location + "/b");
+        assertThat(open().children(10))
+                .map(Object::toString)
+                .containsExactlyInAnyOrder(location + "/a", location + "/b");
         assertThat(open().children(1)).hasSize(1);
     }
 

@@ -44,8 +44,9 @@ public final class BackupTool {
             names = "--s3-endpoint",
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
-            description = "A store other than Amazon S3. Default: AWS_ENDPOINT_URL, or the profile. Credentials come from"
-                    + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE.")
+            description =
+                    "A store other than Amazon S3. Default: AWS_ENDPOINT_URL, or the profile. Credentials come from"
+                            + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE.")
     private @Nullable String endpoint;
 
     @Option(
@@ -58,10 +59,17 @@ public final class BackupTool {
     @Option(names = "--verbose", scope = ScopeType.INHERIT, description = "Prints the causes of an error.")
     private boolean verbose;
 
-    @Option(names = {"-h", "--help"}, usageHelp = true, scope = ScopeType.INHERIT, description = "Prints this help.")
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Prints this help.")
     private boolean help;
 
-    @Option(names = {"-V", "--version"}, versionHelp = true, description = "Prints the version.")
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Prints the version.")
     private boolean version;
 
     private BackupTool() {}
@@ -109,14 +117,16 @@ public final class BackupTool {
             codes.put(Integer.toString(code.number()), code.meaning());
         }
         line.getCommandSpec().usageMessage().exitCodeList(codes);
-        List<CommandLine> named = line.parseArgs(arguments.toArray(String[]::new)).asCommandLineList();
+        List<CommandLine> named =
+                line.parseArgs(arguments.toArray(String[]::new)).asCommandLineList();
         return named.get(named.size() - 1);
     }
 
     /** Does not repeat what follows an unknown option: it may be a key. */
     private static ToolException wrongUse(ParameterException failure) {
         String message = failure.getMessage();
-        if (failure instanceof UnmatchedArgumentException unmatched && !unmatched.getUnmatched().isEmpty()) {
+        if (failure instanceof UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
             String first = unmatched.getUnmatched().get(0);
             if (unmatched.isUnknownOption()) {
                 message = "unknown option: " + first.split("=", -1)[0];
@@ -133,11 +143,13 @@ public final class BackupTool {
 
     private void execute(CommandLine line, Invocation invocation, Output output) throws IOException {
         if (version) {
-            output.line(NAME + " " + Objects.toString(BackupTool.class.getPackage().getImplementationVersion(), "unknown"));
+            output.line(
+                    NAME + " " + Objects.toString(BackupTool.class.getPackage().getImplementationVersion(), "unknown"));
         } else if (!help && line.getCommand() instanceof LocationCommand command) {
             TypedPaths paths = new TypedPaths(invocation);
             Location location = paths.location(command.location());
-            Optional<KeyFile> key = Optional.ofNullable(keyFile).map(file -> KeyFile.read(paths.path(KeyFile.OPTION, file)));
+            Optional<KeyFile> key =
+                    Optional.ofNullable(keyFile).map(file -> KeyFile.read(paths.path(KeyFile.OPTION, file)));
             output.fields(fields -> fields.field("location", location.toString()));
             try (ReadOnlyStores stores = new ReadOnlyStores(
                     Optional.ofNullable(endpoint), Optional.ofNullable(region), invocation.variables())) {

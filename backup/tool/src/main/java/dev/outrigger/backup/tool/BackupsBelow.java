@@ -36,7 +36,9 @@ record BackupsBelow(List<Location> locations, boolean complete) {
                     case MANY_FILES -> complete = false;
                     case FEW_FILES -> children = store.children(MAX_SEARCHED + 1);
                 }
-                children.stream().sorted(Comparator.comparing(Location::toString)).forEach(waiting::add);
+                children.stream()
+                        .sorted(Comparator.comparing(Location::toString))
+                        .forEach(waiting::add);
             } catch (StoreException e) {
                 if (!e.isPermanent()) {
                     return new BackupsBelow(found, false); // Each further request could take its whole time.
@@ -66,7 +68,8 @@ record BackupsBelow(List<Location> locations, boolean complete) {
     }
 
     void report(Output output) {
-        output.fields(json -> json.strings("locations_below", locations.stream().map(Location::toString).toList()));
+        output.fields(json -> json.strings(
+                "locations_below", locations.stream().map(Location::toString).toList()));
         if (!locations.isEmpty()) {
             output.note("These locations below it have backups of their own. Give one of them as LOCATION:");
             locations.forEach(location -> output.note("  " + location));

@@ -30,7 +30,10 @@ final class ExtractCommand extends LocationCommand {
     @Mixin
     private Selection selection = new Selection();
 
-    @Option(names = "--file", paramLabel = "PATH", description = "Only this file of the shard. It goes directly into DIRECTORY.")
+    @Option(
+            names = "--file",
+            paramLabel = "PATH",
+            description = "Only this file of the shard. It goes directly into DIRECTORY.")
     private @Nullable String file;
 
     @Override
@@ -56,7 +59,8 @@ final class ExtractCommand extends LocationCommand {
     private void extract(OpenLocation at, Output output, Invocation invocation, Path directory) throws IOException {
         Manifest backup = at.backup(id);
         List<BackupPart> parts = selection.parts(backup, output);
-        output.fields(json -> json.field("backup_id", backup.id().clientId()).field("directory", TypedPaths.show(directory)));
+        output.fields(
+                json -> json.field("backup_id", backup.id().clientId()).field("directory", TypedPaths.show(directory)));
         Optional<String> path = Optional.ofNullable(file).map(typed -> typed.replaceFirst("^(\\.?/)+", ""));
         Reading reading = new Reading(at, backup, parts);
         try (Extraction extraction = Extraction.begin(directory, parts, path, output)) {

@@ -75,19 +75,23 @@ final class Extraction implements PartReceiver, AutoCloseable {
         }
         if (!Files.isDirectory(existing)) {
             throw new ToolException(
-                    ExitCode.USAGE, "--to: " + TypedPaths.show(existing) + " is no directory (expected: an empty or new one)");
+                    ExitCode.USAGE,
+                    "--to: " + TypedPaths.show(existing) + " is no directory (expected: an empty or new one)");
         }
         if (location instanceof FileLocation source) {
             for (Path above = existing.toRealPath(); above != null; above = above.getParent()) {
                 if (Files.isSameFile(above, source.directory())) {
                     throw new ToolException(
-                            ExitCode.USAGE, name + " is in the location, to which the tool never writes (expected: a directory elsewhere)");
+                            ExitCode.USAGE,
+                            name
+                                    + " is in the location, to which the tool never writes (expected: a directory elsewhere)");
                 }
             }
         }
         if (Files.exists(directory.resolve(MARKER))) {
             throw new ToolException(
-                    ExitCode.USAGE, name + " has an extraction that runs or is incomplete (expected: an empty or new directory)");
+                    ExitCode.USAGE,
+                    name + " has an extraction that runs or is incomplete (expected: an empty or new directory)");
         }
         if (Files.exists(directory) && !isEmpty(directory)) {
             throw new ToolException(ExitCode.USAGE, name + " is not empty (expected: an empty or new directory)");
@@ -176,10 +180,16 @@ final class Extraction implements PartReceiver, AutoCloseable {
         DurableFile.forceDirectory(directory);
         complete = true;
         if (file.isEmpty()) {
-            long files = parts.stream().flatMap(part -> part.shard().stream()).mapToLong(ManifestShard::entries).sum();
+            long files = parts.stream()
+                    .flatMap(part -> part.shard().stream())
+                    .mapToLong(ManifestShard::entries)
+                    .sum();
             output.fields(json -> json.field("files", files));
-            output.line("Extracted and verified " + Wording.count(files, "file") + " of " + Wording.count(wholeShards, "shard") + ":");
-            String shard = parts.size() == 1 ? parts.get(0).shard().map(only -> "/" + only.id()).orElse("") : "";
+            output.line("Extracted and verified " + Wording.count(files, "file") + " of "
+                    + Wording.count(wholeShards, "shard") + ":");
+            String shard = parts.size() == 1
+                    ? parts.get(0).shard().map(only -> "/" + only.id()).orElse("")
+                    : "";
             tables().forEach(table -> output.line("  " + TypedPaths.show(tableDirectory(table, "")) + shard));
         }
     }
@@ -187,7 +197,8 @@ final class Extraction implements PartReceiver, AutoCloseable {
     private void deliverFile(String path) throws IOException {
         if (!fileFound) {
             throw new ToolException(
-                    ExitCode.NOT_FOUND, "--file: '" + path + "' (expected: a file of the shard, as show --files lists it)");
+                    ExitCode.NOT_FOUND,
+                    "--file: '" + path + "' (expected: a file of the shard, as show --files lists it)");
         }
         BackupPart shard = parts.get(0);
         Path staged = shardDirectory(shard, INCOMPLETE).resolve(path);
@@ -211,9 +222,11 @@ final class Extraction implements PartReceiver, AutoCloseable {
             output.note("Nothing was extracted.");
             return;
         }
-        output.note("The extraction is incomplete: " + TypedPaths.show(directory) + " has " + Wording.count(wholeShards, "verified shard")
+        output.note("The extraction is incomplete: " + TypedPaths.show(directory) + " has "
+                + Wording.count(wholeShards, "verified shard")
                 + ". Tables that lack something have " + INCOMPLETE + " in their names, or are missing: "
-                + Wording.names(tables().stream().filter(table -> !isWhole(table)).toList(), Wording.MAX_NAMES) + ".");
+                + Wording.names(
+                        tables().stream().filter(table -> !isWhole(table)).toList(), Wording.MAX_NAMES) + ".");
         for (Path shard : begunShards) {
             FileTree.delete(shard);
         }
@@ -224,7 +237,11 @@ final class Extraction implements PartReceiver, AutoCloseable {
     }
 
     private List<TableName> tables() {
-        return parts.stream().map(BackupPart::table).map(ManifestTable::name).distinct().toList();
+        return parts.stream()
+                .map(BackupPart::table)
+                .map(ManifestTable::name)
+                .distinct()
+                .toList();
     }
 
     private Path tableDirectory(TableName table, String suffix) {
@@ -232,6 +249,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
     }
 
     private Path shardDirectory(BackupPart part, String suffix) {
-        return tableDirectory(part.table().name(), INCOMPLETE).resolve(part.shard().orElseThrow().id() + suffix);
+        return tableDirectory(part.table().name(), INCOMPLETE)
+                .resolve(part.shard().orElseThrow().id() + suffix);
     }
 }

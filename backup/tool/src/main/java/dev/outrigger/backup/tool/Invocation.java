@@ -49,7 +49,8 @@ record Invocation(
             return arguments;
         }
         try {
-            List<String> all = List.of(Files.readString(PROCESS.resolve("cmdline"), ISO_8859_1).split("\0", -1));
+            List<String> all = List.of(
+                    Files.readString(PROCESS.resolve("cmdline"), ISO_8859_1).split("\0", -1));
             List<String> recovered = new ArrayList<>();
             for (String argument : all.subList(Math.max(0, all.size() - 1 - arguments.size()), all.size() - 1)) {
                 byte[] bytes = argument.getBytes(ISO_8859_1);
@@ -85,7 +86,8 @@ record Invocation(
     private static boolean hasConsole() {
         Console console = System.console();
         try {
-            return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
+            return console != null
+                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
         } catch (ReflectiveOperationException e) {
             return true;
         }

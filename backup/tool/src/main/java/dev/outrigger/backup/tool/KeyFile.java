@@ -32,12 +32,14 @@ final class KeyFile {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] secret = in.readNBytes(MAX_BYTES + 1);
             if (secret.length > MAX_BYTES) {
-                throw new ToolException(ExitCode.USAGE, OPTION + ": too long (expected: a file that contains only the key)");
+                throw new ToolException(
+                        ExitCode.USAGE, OPTION + ": too long (expected: a file that contains only the key)");
             }
             return new KeyFile(secret);
         } catch (IOException e) {
             throw new ToolException(
-                    ExitCode.USAGE, OPTION + ": " + ToolException.reason(e) + " (expected: a file that contains the key)");
+                    ExitCode.USAGE,
+                    OPTION + ": " + ToolException.reason(e) + " (expected: a file that contains the key)");
         } catch (IllegalArgumentException e) {
             throw new ToolException(ExitCode.USAGE, OPTION + ": " + e.getMessage());
         }

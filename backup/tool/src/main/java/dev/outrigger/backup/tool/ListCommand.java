@@ -56,7 +56,8 @@ final class ListCommand extends LocationCommand {
         List<BackupEntry> all = at.hasKey() && !ids(checked, true).isEmpty()
                 ? BackupCatalog.listAll(repository, (file, object) -> {})
                 : checked;
-        List<Row> rows = rows(repository, all.stream().filter(this::isWanted).toList(), at.hasKey() ? checked : List.of());
+        List<Row> rows =
+                rows(repository, all.stream().filter(this::isWanted).toList(), at.hasKey() ? checked : List.of());
 
         output.array("backups");
         rows.forEach(row -> output.element(json -> {
@@ -83,12 +84,14 @@ final class ListCommand extends LocationCommand {
     }
 
     /** @param checked the list as it is with the key; empty without one */
-    private static List<Row> rows(BackupRepository repository, List<BackupEntry> backups, List<BackupEntry> checked) throws IOException {
+    private static List<Row> rows(BackupRepository repository, List<BackupEntry> backups, List<BackupEntry> checked)
+            throws IOException {
         Set<BackupId> valid = ids(checked, false);
         Set<BackupId> invalid = ids(checked, true);
         List<Row> rows = new ArrayList<>();
         for (BackupEntry backup : backups) {
-            String signature = valid.contains(backup.id()) ? "valid" : invalid.contains(backup.id()) ? INVALID : NOT_CHECKED;
+            String signature =
+                    valid.contains(backup.id()) ? "valid" : invalid.contains(backup.id()) ? INVALID : NOT_CHECKED;
             rows.add(
                     backup.status() == EntryStatus.CORRUPT
                             ? withoutManifest(repository, backup)
@@ -114,13 +117,20 @@ final class ListCommand extends LocationCommand {
             repository.manifests().read(backup.id());
             return new Row(backup, "unread", NOT_CHECKED, Optional.of("the manifest has just changed; list again"));
         } catch (BadManifestException e) {
-            String status = e.kind() == BadManifestException.Kind.NEWER_FORMAT ? "newer_format" : backup.status().label();
+            String status = e.kind() == BadManifestException.Kind.NEWER_FORMAT
+                    ? "newer_format"
+                    : backup.status().label();
             return new Row(backup, status, NOT_CHECKED, Optional.ofNullable(e.getMessage()));
         }
     }
 
     private static void printTable(Output output, List<Row> rows) {
-        boolean severalProducts = rows.stream().flatMap(row -> row.backup().product().stream()).map(Product::name).distinct().count() > 1;
+        boolean severalProducts = rows.stream()
+                        .flatMap(row -> row.backup().product().stream())
+                        .map(Product::name)
+                        .distinct()
+                        .count()
+                > 1;
         List<List<String>> table = new ArrayList<>();
         table.add(new ArrayList<>(List.of("ID", "TIME", "WRITER", "PRODUCT", "TABLES", "SIZE", "STATE")));
         for (Row row : rows) {
@@ -131,7 +141,9 @@ final class ListCommand extends LocationCommand {
                     Wording.writer(backup).orElse(Wording.NONE),
                     backup.product().map(Product::name).orElse(Wording.NONE),
                     row.error().isPresent() ? Wording.NONE : Wording.names(backup.tables(), MAX_TABLES),
-                    backup.sizeBytes().isPresent() ? Wording.size(backup.sizeBytes().getAsLong()) : Wording.NONE,
+                    backup.sizeBytes().isPresent()
+                            ? Wording.size(backup.sizeBytes().getAsLong())
+                            : Wording.NONE,
                     row.state())));
         }
         if (!severalProducts) {
@@ -145,7 +157,8 @@ final class ListCommand extends LocationCommand {
         rows.stream()
                 .filter(row -> row.error().isPresent())
                 .limit(Wording.MAX_NAMES)
-                .forEach(row -> output.note(row.backup().id().clientId() + ": " + row.error().orElseThrow()));
+                .forEach(row -> output.note(
+                        row.backup().id().clientId() + ": " + row.error().orElseThrow()));
         if (rows.size() < all.size()) {
             List<String> writers = all.stream()
                     .filter(backup -> !isWanted(backup))
@@ -177,10 +190,15 @@ final class ListCommand extends LocationCommand {
         long unread = all.stream().filter(backup -> backup.error().isPresent()).count();
         if (unread > 0) {
             throw new ToolException(
-                    ExitCode.STORE, "the store has not returned " + Wording.count(unread, "manifest") + ", so the list may lack the best backup");
+                    ExitCode.STORE,
+                    "the store has not returned " + Wording.count(unread, "manifest")
+                            + ", so the list may lack the best backup");
         }
-        List<Row> checked = rows.stream().filter(row -> !row.signature().equals(NOT_CHECKED)).toList();
-        if (!checked.isEmpty() && checked.stream().allMatch(row -> row.signature().equals(INVALID))) {
+        List<Row> checked = rows.stream()
+                .filter(row -> !row.signature().equals(NOT_CHECKED))
+                .toList();
+        if (!checked.isEmpty()
+                && checked.stream().allMatch(row -> row.signature().equals(INVALID))) {
             BackupId newest = checked.get(0).backup().id();
             try {
                 at.repository().manifests().read(newest);

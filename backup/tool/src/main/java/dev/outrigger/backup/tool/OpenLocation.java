@@ -46,14 +46,18 @@ final class OpenLocation {
         String name = "LOCATION: " + TypedPaths.show(directory);
         try {
             if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {
-                throw new ToolException(ExitCode.USAGE, name + " is a file (expected: the directory that contains the backups)");
+                throw new ToolException(
+                        ExitCode.USAGE, name + " is a file (expected: the directory that contains the backups)");
             }
         } catch (NoSuchFileException e) {
             throw new ToolException(
-                    ExitCode.NOT_FOUND, name + " does not exist (expected: a directory on a mounted disk, or s3://bucket/prefix)");
+                    ExitCode.NOT_FOUND,
+                    name + " does not exist (expected: a directory on a mounted disk, or s3://bucket/prefix)");
         } catch (IOException e) {
             throw new ToolException(
-                    ExitCode.STORE, name + ": " + ToolException.reason(e) + " (expected: a directory that this user may read)", e);
+                    ExitCode.STORE,
+                    name + ": " + ToolException.reason(e) + " (expected: a directory that this user may read)",
+                    e);
         }
     }
 
@@ -95,11 +99,16 @@ final class OpenLocation {
         if (!manifest.status().isBackup()) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    "backup " + id.clientId() + (manifest.status() == ManifestStatus.ABORTED ? " was never finished" : " was deleted")
-                            + "; " + new BackupNames(id).manifest() + " is its tombstone. The command list shows the backups");
+                    "backup " + id.clientId()
+                            + (manifest.status() == ManifestStatus.ABORTED ? " was never finished" : " was deleted")
+                            + "; " + new BackupNames(id).manifest()
+                            + " is its tombstone. The command list shows the backups");
         }
         output.fields(json -> json.field("signature", hasKey() ? "valid" : "not_checked"));
-        output.note(hasKey() ? "The signature is valid." : "The signature was not checked: give " + KeyFile.OPTION + " if the backup is signed.");
+        output.note(
+                hasKey()
+                        ? "The signature is valid."
+                        : "The signature was not checked: give " + KeyFile.OPTION + " if the backup is signed.");
         return manifest;
     }
 
@@ -113,7 +122,8 @@ final class OpenLocation {
             BackupId id = new BackupId(typed);
             return id.use() > 1 ? id : repository().manifests().latest(id);
         } catch (IllegalArgumentException e) {
-            throw new ToolException(ExitCode.USAGE, "ID: '" + typed + "' (expected: an id that the command list shows)");
+            throw new ToolException(
+                    ExitCode.USAGE, "ID: '" + typed + "' (expected: an id that the command list shows)");
         }
     }
 
@@ -121,11 +131,13 @@ final class OpenLocation {
         if (repository().locks().isLocked(id)) {
             return new ToolException(
                     ExitCode.NOT_FOUND,
-                    "backup " + id.clientId() + " is unfinished: it is being written, or its node has ended. It cannot be read; use another one");
+                    "backup " + id.clientId()
+                            + " is unfinished: it is being written, or its node has ended. It cannot be read; use another one");
         }
         reportBackupsBelow();
         return new ToolException(
-                ExitCode.NOT_FOUND, "ID: '" + id + "' (expected: a backup at " + location + "). The command list shows them");
+                ExitCode.NOT_FOUND,
+                "ID: '" + id + "' (expected: a backup at " + location + "). The command list shows them");
     }
 
     void reportBackupsBelow() throws IOException {
@@ -136,22 +148,32 @@ final class OpenLocation {
     ToolException refusal(BackupId id, BadManifestException failure) throws IOException {
         String backup = "backup " + id.clientId();
         return switch (failure.kind()) {
-            case MALFORMED -> new ToolException(
-                    ExitCode.DAMAGED, backup + " is damaged: " + new BackupNames(id).manifest() + ": " + failure.getMessage());
+            case MALFORMED ->
+                new ToolException(
+                        ExitCode.DAMAGED,
+                        backup + " is damaged: " + new BackupNames(id).manifest() + ": " + failure.getMessage());
             case NEWER_FORMAT -> new ToolException(ExitCode.NEWER_FORMAT, backup + ": " + failure.getMessage());
-            case UNSIGNED -> new ToolException(
-                    ExitCode.SIGNATURE,
-                    backup + " is not signed. If it is older than the key, leave out " + KeyFile.OPTION);
-            case WRONG_SIGNATURE -> new ToolException(
-                    ExitCode.SIGNATURE, "the signature of " + backup + " does not fit the key. " + remedyForKey(id));
+            case UNSIGNED ->
+                new ToolException(
+                        ExitCode.SIGNATURE,
+                        backup + " is not signed. If it is older than the key, leave out " + KeyFile.OPTION);
+            case WRONG_SIGNATURE ->
+                new ToolException(
+                        ExitCode.SIGNATURE,
+                        "the signature of " + backup + " does not fit the key. " + remedyForKey(id));
         };
     }
 
     private String remedyForKey(BackupId id) throws IOException {
-        for (Map.Entry<String, SigningKey> other : key.orElseThrow().withOtherLineEnds().entrySet()) {
+        for (Map.Entry<String, SigningKey> other :
+                key.orElseThrow().withOtherLineEnds().entrySet()) {
             try {
-                if (repository(ManifestSigner.with(other.getValue())).manifests().read(id).isPresent()) {
-                    return "It fits the key " + other.getKey() + ". Correct the file: each byte counts, also for a node";
+                if (repository(ManifestSigner.with(other.getValue()))
+                        .manifests()
+                        .read(id)
+                        .isPresent()) {
+                    return "It fits the key " + other.getKey()
+                            + ". Correct the file: each byte counts, also for a node";
                 }
             } catch (BadManifestException e) {
                 // It is not this one either.

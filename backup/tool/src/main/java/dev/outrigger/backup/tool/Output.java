@@ -114,9 +114,13 @@ final class Output {
         }
         notes.forEach(this::line);
         fields(fields -> fields.strings("notes", notes)
-                .optionalObject("error", failure, (error, e) -> error.field("kind", e.code().label())
-                        .field("message", e.getMessage()))
-                .field("exit_code", failure.map(ToolException::code).orElse(ExitCode.OK).number()));
+                .optionalObject(
+                        "error",
+                        failure,
+                        (error, e) -> error.field("kind", e.code().label()).field("message", e.getMessage()))
+                .field(
+                        "exit_code",
+                        failure.map(ToolException::code).orElse(ExitCode.OK).number()));
         write(json ? "}\n" : "");
         try {
             out.flush();

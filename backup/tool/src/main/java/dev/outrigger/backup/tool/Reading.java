@@ -67,7 +67,8 @@ final class Reading {
                     .read(backup, parts, new Recorder(repository, receiver));
         } catch (RejectedRequestException e) {
             throw new ToolException(
-                    ExitCode.NOT_FOUND, "backup " + backup.id().clientId() + " was deleted while it was read; use another one");
+                    ExitCode.NOT_FOUND,
+                    "backup " + backup.id().clientId() + " was deleted while it was read; use another one");
         } catch (BadManifestException e) {
             throw at.refusal(backup.id(), e);
         }
@@ -92,7 +93,8 @@ final class Reading {
                 .toList();
         output.array("findings");
         found.forEach(finding -> report(output, finding));
-        long unread = found.stream().filter(finding -> finding.state().equals(UNREAD)).count();
+        long unread =
+                found.stream().filter(finding -> finding.state().equals(UNREAD)).count();
         String ofAll = " of " + Wording.count(parts.size(), "file");
         if (found.size() > unread) {
             throw new ToolException(
@@ -102,13 +104,15 @@ final class Reading {
         }
         if (unread > 0) {
             throw new ToolException(
-                    ExitCode.STORE, "the store has not returned " + unread + ofAll + ", which may be intact; try again");
+                    ExitCode.STORE,
+                    "the store has not returned " + unread + ofAll + ", which may be intact; try again");
         }
     }
 
     private static void report(Output output, Finding finding) {
         BackupPart part = finding.part();
-        output.line(finding.state() + ": " + part.file().name() + " (table " + part.table().name() + ", "
+        output.line(finding.state() + ": " + part.file().name() + " (table "
+                + part.table().name() + ", "
                 + part.shard().map(shard -> "shard " + shard.describe()).orElse("metadata") + "): " + finding.reason());
         output.element(json -> json.field("file", part.file().name().value())
                 .field("table", part.table().name().value())
@@ -140,7 +144,8 @@ final class Reading {
 
         @Override
         public void ended(BackupPart part, Optional<DamagedFile> damage) throws IOException {
-            damage.ifPresent(file -> findings.put(part.file().name(), new Finding(part, file.state().label(), file.reason())));
+            damage.ifPresent(file -> findings.put(
+                    part.file().name(), new Finding(part, file.state().label(), file.reason())));
             receiver.ended(part, damage);
         }
 

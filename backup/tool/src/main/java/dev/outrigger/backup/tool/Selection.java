@@ -15,7 +15,10 @@ final class Selection {
     @Option(names = "--table", paramLabel = "TABLE", description = "Only this table.")
     private @Nullable String table;
 
-    @Option(names = "--shard", paramLabel = "SHARD", description = "Only this shard of the table, by its number or name.")
+    @Option(
+            names = "--shard",
+            paramLabel = "SHARD",
+            description = "Only this shard of the table, by its number or name.")
     private @Nullable String shard;
 
     boolean isShard() {
@@ -40,15 +43,20 @@ final class Selection {
     }
 
     private static void reportFailedTables(Manifest backup, Output output) {
-        List<ManifestTable> failed =
-                backup.tables().stream().filter(each -> each.error().isPresent()).toList();
-        output.fields(json -> json.objects("failed_tables", failed, (fields, each) -> fields.field("table", each.name().value())
-                .field("error", each.error().orElseThrow())));
+        List<ManifestTable> failed = backup.tables().stream()
+                .filter(each -> each.error().isPresent())
+                .toList();
+        output.fields(json -> json.objects(
+                "failed_tables",
+                failed,
+                (fields, each) -> fields.field("table", each.name().value())
+                        .field("error", each.error().orElseThrow())));
         failed.forEach(each -> output.note("The backup is partial: " + lacking(each)));
     }
 
     private static String lacking(ManifestTable failed) {
-        return "it lacks table '" + failed.name() + "', which failed when the backup was made: " + failed.error().orElseThrow();
+        return "it lacks table '" + failed.name() + "', which failed when the backup was made: "
+                + failed.error().orElseThrow();
     }
 
     /** People also copy the name from that of a file. */
@@ -56,8 +64,15 @@ final class Selection {
         ManifestTable found = backup.tables().stream()
                 .filter(each -> each.name().value().equals(name))
                 .findFirst()
-                .or(() -> backup.tables().stream().filter(each -> each.name().encoded().equals(name)).findFirst())
-                .orElseThrow(() -> notFound("--table", name, backup.completedTables().stream().map(ManifestTable::name).toList()));
+                .or(() -> backup.tables().stream()
+                        .filter(each -> each.name().encoded().equals(name))
+                        .findFirst())
+                .orElseThrow(() -> notFound(
+                        "--table",
+                        name,
+                        backup.completedTables().stream()
+                                .map(ManifestTable::name)
+                                .toList()));
         if (found.error().isPresent()) {
             throw new ToolException(ExitCode.NOT_FOUND, "use another backup: " + lacking(found));
         }
@@ -68,13 +83,19 @@ final class Selection {
         return table.shards().stream()
                 .filter(each -> Integer.toString(each.id()).equals(name))
                 .findFirst()
-                .or(() -> table.shards().stream().filter(each -> each.name().equals(Optional.of(name))).findFirst())
-                .orElseThrow(() -> notFound("--shard", name, table.shards().stream().map(ManifestShard::describe).toList()));
+                .or(() -> table.shards().stream()
+                        .filter(each -> each.name().equals(Optional.of(name)))
+                        .findFirst())
+                .orElseThrow(() -> notFound(
+                        "--shard",
+                        name,
+                        table.shards().stream().map(ManifestShard::describe).toList()));
     }
 
     private static ToolException notFound(String option, String typed, List<?> known) {
         return new ToolException(
                 ExitCode.NOT_FOUND,
-                option + ": '" + typed + "' (expected: one that the backup has: " + Wording.names(known, Wording.MAX_NAMES) + ")");
+                option + ": '" + typed + "' (expected: one that the backup has: "
+                        + Wording.names(known, Wording.MAX_NAMES) + ")");
     }
 }

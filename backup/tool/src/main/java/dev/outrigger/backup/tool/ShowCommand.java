@@ -42,7 +42,8 @@ final class ShowCommand extends LocationCommand {
         if (files) {
             showFiles(output, new Reading(at, backup, shards));
         } else {
-            output.note("No data was read: the state is what nodes have recorded. The command verify reads the backup.");
+            output.note(
+                    "No data was read: the state is what nodes have recorded. The command verify reads the backup.");
         }
     }
 
@@ -56,7 +57,9 @@ final class ShowCommand extends LocationCommand {
                 List.of("Location", entry.location()),
                 List.of("Time", Wording.time(backup.timestamp())),
                 List.of("Writer", Wording.writer(entry).orElse(Wording.NONE)),
-                List.of("Product", backup.product().name() + " " + backup.product().version()),
+                List.of(
+                        "Product",
+                        backup.product().name() + " " + backup.product().version()),
                 List.of("Tables", Wording.names(entry.tables(), Integer.MAX_VALUE)),
                 List.of("Size", Wording.size(backup.sizeBytes()) + ", uncompressed " + Wording.size(backup.rawBytes())),
                 List.of("State", Wording.state(entry))));
@@ -64,8 +67,10 @@ final class ShowCommand extends LocationCommand {
 
     private static void showRecord(Output output, Optional<VerificationRecord> last) {
         output.fields(json -> json.optionalObject("verification", last, (fields, record) -> record.write(fields)));
-        last.ifPresent(record -> record.result().findings().forEach(finding -> output.note(
-                "Node " + record.node() + " has found " + finding.file() + " " + finding.state().label() + ".")));
+        last.ifPresent(record -> record.result()
+                .findings()
+                .forEach(finding -> output.note("Node " + record.node() + " has found " + finding.file() + " "
+                        + finding.state().label() + ".")));
     }
 
     private static void showShards(Output output, List<BackupPart> shards) {

@@ -3,9 +3,9 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.AccessDeniedException;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a command with an exit code, and a message that has cause and remedy. Unchecked, so that it passes through the library's readers. */
@@ -39,17 +39,19 @@ final class ToolException extends RuntimeException {
     }
 
     static String describe(StoreException failure) {
-        return reword(failure instanceof ArchivedObjectsException archived ? archived.describeAll() : failure.describe());
+        return reword(
+                failure instanceof ArchivedObjectsException archived ? archived.describeAll() : failure.describe());
     }
 
     /** The stores speak of a node, its settings and its log. The tool has options instead. */
     static String reword(String message) {
-        return message
-                .replace(
+        return message.replace(
                         "some in the settings, or where the AWS SDK looks for them",
                         "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with a profile that has keys or a role")
                 .replace("in s3-region", "in --s3-region or AWS_REGION")
-                .replace("that listens at its address", "that listens at the address in --s3-endpoint or AWS_ENDPOINT_URL")
+                .replace(
+                        "that listens at its address",
+                        "that listens at the address in --s3-endpoint or AWS_ENDPOINT_URL")
                 .replace("one within the time limits of S3Settings", "a store that answers")
                 .replace("this node may read and write", "this user may read")
                 .replace("this node", "this machine")

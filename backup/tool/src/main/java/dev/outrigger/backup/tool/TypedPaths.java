@@ -41,7 +41,8 @@ record TypedPaths(Invocation invocation) {
     Path path(String name, String typed) {
         if (typed.isEmpty() || URL.matcher(typed).matches()) {
             throw new ToolException(
-                    ExitCode.USAGE, name + ": " + (typed.isEmpty() ? "empty" : "a URL") + " (expected: a path of this machine)");
+                    ExitCode.USAGE,
+                    name + ": " + (typed.isEmpty() ? "empty" : "a URL") + " (expected: a path of this machine)");
         }
         String text = typed.equals("~") || typed.startsWith("~/")
                 ? invocation.variables().getOrDefault("HOME", System.getProperty("user.home")) + typed.substring(1)
@@ -62,7 +63,9 @@ record TypedPaths(Invocation invocation) {
         try {
             return directory.resolve(text);
         } catch (InvalidPathException e) {
-            String base = text.startsWith("/") ? "file:///" : directory.toUri().toString().replaceFirst("/?$", "/");
+            String base = text.startsWith("/")
+                    ? "file:///"
+                    : directory.toUri().toString().replaceFirst("/?$", "/");
             String encoded = HexFormat.of().withPrefix("%").formatHex(text.getBytes(UTF_8));
             return Path.of(URI.create(base + encoded.replaceFirst("^(%2f)+", "").replaceAll("(%2f)+", "/")));
         }

@@ -31,7 +31,8 @@ final class VerifyCommand extends LocationCommand {
         output.note("The result is not stored, so no node and no list shows it.");
         reading.requireIntact(output);
 
-        output.line("Backup " + backup.id().clientId() + " is intact: " + Wording.count(backup.completedTables().size(), "table")
+        output.line("Backup " + backup.id().clientId() + " is intact: "
+                + Wording.count(backup.completedTables().size(), "table")
                 + ", " + Wording.count(backup.shardCount(), "shard") + ", " + Wording.size(backup.sizeBytes())
                 + ". Every byte was read, and all lengths and checksums are right.");
         if (recordedAsDamaged) {

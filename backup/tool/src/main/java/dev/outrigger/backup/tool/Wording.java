@@ -50,7 +50,9 @@ final class Wording {
     /** Returns the first names, and how many others there are. */
     static String names(Collection<?> names, int most) {
         String first = names.stream().limit(most).map(Object::toString).collect(Collectors.joining(", "));
-        return names.isEmpty() ? "none" : first + (names.size() > most ? " and " + (names.size() - most) + " more" : "");
+        return names.isEmpty()
+                ? "none"
+                : first + (names.size() > most ? " and " + (names.size() - most) + " more" : "");
     }
 
     static Optional<String> writer(BackupEntry backup) {
@@ -61,7 +63,8 @@ final class Wording {
     static String state(BackupEntry backup) {
         String status = backup.status().label();
         if (backup.status() == EntryStatus.DAMAGED) {
-            return status + backup.verifiedAt().map(time -> ", found " + time(time)).orElse("");
+            return status
+                    + backup.verifiedAt().map(time -> ", found " + time(time)).orElse("");
         }
         return status + ", "
                 + backup.provenAt()
@@ -76,8 +79,11 @@ final class Wording {
                 .field("timestamp", backup.timestamp().orElse(null))
                 .field("writer", writer(backup).orElse(null))
                 .field("product", backup.product().map(Product::name).orElse(null))
-                .strings("tables", backup.tables().stream().map(TableName::value).toList())
-                .anyField("size_bytes", backup.sizeBytes().isPresent() ? backup.sizeBytes().getAsLong() : null)
+                .strings(
+                        "tables", backup.tables().stream().map(TableName::value).toList())
+                .anyField(
+                        "size_bytes",
+                        backup.sizeBytes().isPresent() ? backup.sizeBytes().getAsLong() : null)
                 .field("status", status)
                 .field("verified_at", backup.verifiedAt().orElse(null))
                 .field("proven_by_restore_at", backup.provenAt().orElse(null));

@@ -37,14 +37,20 @@ class BucketTest extends ToolTestBase {
     }
 
     private Run s3(String line) {
-        return Run.in(home, Map.of("AWS_ENDPOINT_URL", bucket.endpoint(), "AWS_REGION", "eu-west-3"), false, line.split(" +"));
+        return Run.in(
+                home,
+                Map.of("AWS_ENDPOINT_URL", bucket.endpoint(), "AWS_REGION", "eu-west-3"),
+                false,
+                line.split(" +"));
     }
 
     @Test
     void allCommandsWorkWithTheUsualVariables() throws Exception {
-        assertThat(s3("list s3://backups").succeeded().out()).contains("No backups at s3://backups\n", "  s3://backups/prod\n");
+        assertThat(s3("list s3://backups").succeeded().out())
+                .contains("No backups at s3://backups\n", "  s3://backups/prod\n");
         assertThat(s3("list" + AT).succeeded().out()).contains("orders, users");
-        assertThat(s3("show" + AT + "b1 --files --table users").succeeded().out()).contains("sub/b.txt");
+        assertThat(s3("show" + AT + "b1 --files --table users").succeeded().out())
+                .contains("sub/b.txt");
         s3("verify" + AT + "b1").succeeded();
         s3("extract" + AT + "b1 --to out").succeeded();
 
@@ -56,7 +62,8 @@ class BucketTest extends ToolTestBase {
     void optionsComeBeforeVariables() {
         Map<String, String> variables = Map.of("AWS_ENDPOINT_URL", "http://127.0.0.1:1", "AWS_REGION", "eu-west-3");
 
-        Run.in(home, variables, false, "--s3-region=auto", "show", AT, "b1", "--s3-endpoint", bucket.endpoint()).succeeded();
+        Run.in(home, variables, false, "--s3-region=auto", "show", AT, "b1", "--s3-endpoint", bucket.endpoint())
+                .succeeded();
 
         assertThat(bucket.authorizations).isNotEmpty().allMatch(header -> header.contains("/auto/"));
     }
@@ -68,7 +75,9 @@ class BucketTest extends ToolTestBase {
         Run run = s3("extract" + AT + "b1 --to out").failed(ExitCode.STORE, "1 of 6 files", "may be intact");
 
         assertThat(run.out()).contains("unread: shard-0-orders-b1.tar.zst", "s3:GetObject");
-        assertThat(tree("out")).contains("EXTRACTION~incomplete", "orders~incomplete/1/a.txt", "users/0/a.txt").hasSize(9);
+        assertThat(tree("out"))
+                .contains("EXTRACTION~incomplete", "orders~incomplete/1/a.txt", "users/0/a.txt")
+                .hasSize(9);
     }
 
     @Test
@@ -83,10 +92,14 @@ class BucketTest extends ToolTestBase {
 
     @Test
     void allArchivedObjectsAreNamed() {
-        List<String> archives = backup.files().map(file -> file.name().value()).filter(name -> name.endsWith(".zst")).toList();
+        List<String> archives = backup.files()
+                .map(file -> file.name().value())
+                .filter(name -> name.endsWith(".zst"))
+                .toList();
         archives.forEach(name -> bucket.refusals.put("prod/" + name, "InvalidObjectState"));
 
-        assertThat(s3("verify" + AT + "b1").failed(ExitCode.STORE, "Thaw").err()).contains(archives);
+        assertThat(s3("verify" + AT + "b1").failed(ExitCode.STORE, "Thaw").err())
+                .contains(archives);
     }
 
     @Test
@@ -105,6 +118,8 @@ class BucketTest extends ToolTestBase {
             }
         };
 
-        s3("show" + AT + "b1 --files --json").failed(ExitCode.NOT_FOUND, "was deleted while it was read").json();
+        s3("show" + AT + "b1 --files --json")
+                .failed(ExitCode.NOT_FOUND, "was deleted while it was read")
+                .json();
     }
 }

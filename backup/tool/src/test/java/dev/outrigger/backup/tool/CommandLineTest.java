@@ -24,12 +24,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandLineTest extends ToolTestBase {
 
     @ParameterizedTest
-    @ValueSource(strings = {"my #1%", "./my #1%//", "backups/../my #1%/.", "~/my #1%", "HOME/my #1%/", "file://HOME/my%20%231%25//", "link/../../my #1%"})
+    @ValueSource(
+            strings = {
+                "my #1%",
+                "./my #1%//",
+                "backups/../my #1%/.",
+                "~/my #1%",
+                "HOME/my #1%/",
+                "file://HOME/my%20%231%25//",
+                "link/../../my #1%"
+            })
     void aLocationIsTypedInManyWays(String typed) throws Exception {
         new TestBackups(home.resolve("my #1%")).backup("b1");
         Files.createSymbolicLink(home.resolve("link"), Files.createDirectory(home.resolve("backups/deep")));
 
-        Run list = Run.in(home, "list", typed.replace("HOME", home.toString()), "--json").succeeded();
+        Run list = Run.in(home, "list", typed.replace("HOME", home.toString()), "--json")
+                .succeeded();
 
         assertThat(list.each("backups", "backup_id")).containsExactly("b1");
     }
@@ -71,7 +81,8 @@ class CommandLineTest extends ToolTestBase {
 
         for (ExitCode code : ExitCode.values()) {
             assertThat(help).contains(code.meaning());
-            assertThat(reference.lines()).anyMatch(row -> row.startsWith("| " + code.number() + " |") && row.contains(code.meaning()));
+            assertThat(reference.lines())
+                    .anyMatch(row -> row.startsWith("| " + code.number() + " |") && row.contains(code.meaning()));
         }
         assertThat(run("extract --help").succeeded().out()).contains("--to", "--signing-key-file");
         assertThat(Run.in(home).failed(ExitCode.USAGE, "no command").out()).isEqualTo(help);
@@ -83,9 +94,15 @@ class CommandLineTest extends ToolTestBase {
         backups.writer = name;
         backups.backup("b1", backups.table("b1", name, 1), ManifestTable.failed(new TableName("x"), name));
 
-        for (String line : List.of("list backups", "show backups b1 --files", "show backups b1 --table y", "extract backups b1 --to out")) {
+        for (String line : List.of(
+                "list backups",
+                "show backups b1 --files",
+                "show backups b1 --table y",
+                "extract backups b1 --to out")) {
             Run run = run(line);
-            assertThat(run.out() + run.err()).contains("a\\u001b[2J\\u009b\\u202e\\u000a").matches("[ -~\n]*");
+            assertThat(run.out() + run.err())
+                    .contains("a\\u001b[2J\\u009b\\u202e\\u000a")
+                    .matches("[ -~\n]*");
         }
         Run json = run("list backups --json");
         assertThat(json.out()).matches("[ -~]*\n");
@@ -120,7 +137,8 @@ class CommandLineTest extends ToolTestBase {
     private Run printTo(OutputStream out) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         List<String> arguments = List.of("show", "backups", "b1", "--files");
-        int code = BackupTool.run(new Invocation(arguments, Map.of(), home, out, new PrintStream(err, true, UTF_8), false));
+        int code = BackupTool.run(
+                new Invocation(arguments, Map.of(), home, out, new PrintStream(err, true, UTF_8), false));
         return new Run(code, "", err.toString(UTF_8));
     }
 

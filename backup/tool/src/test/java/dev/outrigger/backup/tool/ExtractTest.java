@@ -18,14 +18,18 @@ class ExtractTest extends ToolTestBase {
 
         run("extract backups b1 --to all").succeeded();
         run("extract backups b1 --to=~/new/table --table users").succeeded();
-        Run shard = run("extract backups b1 --to shard --table orders --shard part-2").succeeded();
-        run("extract backups b1 --to file --table orders --shard 1 --file ./sub/b.txt").succeeded();
+        Run shard = run("extract backups b1 --to shard --table orders --shard part-2")
+                .succeeded();
+        run("extract backups b1 --to file --table orders --shard 1 --file ./sub/b.txt")
+                .succeeded();
 
         assertThat(tree("all")).hasSize(10).noneMatch(path -> path.contains("~"));
         assertThat(home.resolve("all/orders/1/a.txt")).hasContent("orders 1");
-        assertThat(Files.getPosixFilePermissions(home.resolve("all/orders"))).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Files.getPosixFilePermissions(home.resolve("all/orders")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(tree("new/table")).containsExactly("users/0/a.txt", "users/0/sub/b.txt", "users/metadata.json");
-        assertThat(home.resolve("all/users/metadata.json")).hasSameBinaryContentAs(home.resolve("backups/users-b1-metadata.json"));
+        assertThat(home.resolve("all/users/metadata.json"))
+                .hasSameBinaryContentAs(home.resolve("backups/users-b1-metadata.json"));
         assertThat(tree("shard")).containsExactly("orders/2/a.txt", "orders/2/sub/b.txt");
         assertThat(shard.out()).contains(home + "/shard/orders/2\n");
         assertThat(tree("file")).containsExactly("b.txt");
@@ -50,7 +54,10 @@ class ExtractTest extends ToolTestBase {
                         "users/0/sub/b.txt",
                         "users/metadata.json");
         run("extract backups b1 --to out").failed(ExitCode.USAGE, "incomplete");
-        assertThat(run("show backups b1 --files --json").failed(ExitCode.DAMAGED, "2 of 4").each("files", "table")).contains("users");
+        assertThat(run("show backups b1 --files --json")
+                        .failed(ExitCode.DAMAGED, "2 of 4")
+                        .each("files", "table"))
+                .contains("users");
     }
 
     @Test
@@ -67,21 +74,29 @@ class ExtractTest extends ToolTestBase {
 
     @Test
     void aPartialBackupNamesWhatItLacks() throws Exception {
-        backups.backup("b1", backups.table("b1", "orders", 1), ManifestTable.failed(new TableName("users"), "no snapshot"));
+        backups.backup(
+                "b1", backups.table("b1", "orders", 1), ManifestTable.failed(new TableName("users"), "no snapshot"));
 
         assertThat(run("extract backups b1 --to out").succeeded().out()).contains("partial", "'users'", "no snapshot");
-        assertThat(run("verify backups b1 --json").succeeded().each("failed_tables", "table")).containsExactly("users");
+        assertThat(run("verify backups b1 --json").succeeded().each("failed_tables", "table"))
+                .containsExactly("users");
         run("extract backups b1 --to out2 --table users").failed(ExitCode.NOT_FOUND, "no snapshot");
     }
 
     @Test
     void noNameOfATableLeavesTheDirectory() throws Exception {
-        backups.backup("b1", backups.table("b1", "..", 0), backups.table("b1", "../x", 0), backups.table("b1", "EXTRACTION~incomplete", 0));
+        backups.backup(
+                "b1",
+                backups.table("b1", "..", 0),
+                backups.table("b1", "../x", 0),
+                backups.table("b1", "EXTRACTION~incomplete", 0));
 
         run("extract backups b1 --to above/out").succeeded();
 
         assertThat(tree("above"))
-                .containsExactly("out/%2E.%2Fx/metadata.json", "out/%2E./metadata.json", "out/EXTRACTION%7Eincomplete/metadata.json");
+                .containsExactly(
+                        "out/%2E.%2Fx/metadata.json",
+                        "out/%2E./metadata.json", "out/EXTRACTION%7Eincomplete/metadata.json");
     }
 
     @Test
@@ -102,7 +117,8 @@ class ExtractTest extends ToolTestBase {
         backups.backup("b1", backups.table("b1", "deep", List.of(List.of(TestBackups.file(tooLong, "x")))));
 
         run("verify backups b1").succeeded();
-        run("extract backups b1 --to out").failed(ExitCode.TARGET, "cannot be written", "says nothing about the backup");
+        run("extract backups b1 --to out")
+                .failed(ExitCode.TARGET, "cannot be written", "says nothing about the backup");
         assertThat(tree("out")).isEmpty();
     }
 }

@@ -55,7 +55,10 @@ final class FakeBucket implements AutoCloseable {
             Path file = root.resolve(key);
             exchange.getResponseHeaders().set("ETag", "\"1\"");
             if (key.isEmpty()) {
-                send(exchange, 200, listing(exchange.getRequestURI().getQuery().replaceFirst(".*prefix=([^&]*).*|.*", "$1")));
+                send(
+                        exchange,
+                        200,
+                        listing(exchange.getRequestURI().getQuery().replaceFirst(".*prefix=([^&]*).*|.*", "$1")));
             } else if (!Files.isRegularFile(file)) {
                 exchange.sendResponseHeaders(404, -1);
             } else if (exchange.getRequestMethod().equals("HEAD")) {
@@ -76,10 +79,13 @@ final class FakeBucket implements AutoCloseable {
 
     private String listing(String prefix) throws IOException {
         StringBuilder xml = new StringBuilder("<ListBucketResult><IsTruncated>false</IsTruncated>");
-        List<String> keys = TestBackups.tree(root).stream().filter(key -> key.startsWith(prefix)).toList();
+        List<String> keys = TestBackups.tree(root).stream()
+                .filter(key -> key.startsWith(prefix))
+                .toList();
         for (String key : keys) {
             if (key.indexOf('/', prefix.length()) < 0) {
-                xml.append("<Contents><Key>%s</Key><Size>%d</Size><ETag>\"1\"</ETag></Contents>".formatted(key, Files.size(root.resolve(key))));
+                xml.append("<Contents><Key>%s</Key><Size>%d</Size><ETag>\"1\"</ETag></Contents>"
+                        .formatted(key, Files.size(root.resolve(key))));
             }
         }
         keys.stream()

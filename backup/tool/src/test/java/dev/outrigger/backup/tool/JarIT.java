@@ -48,7 +48,9 @@ class JarIT extends ToolTestBase {
 
             process.environment().put("AWS_PROFILE", "rescue");
             assertThat(Run.of(process).succeeded().out()).contains("is intact");
-            assertThat(bucket.authorizations).isNotEmpty().allMatch(header -> header.matches(".*=rescuer/\\d+/eu-north-1/.*"));
+            assertThat(bucket.authorizations)
+                    .isNotEmpty()
+                    .allMatch(header -> header.matches(".*=rescuer/\\d+/eu-north-1/.*"));
         }
     }
 
@@ -59,7 +61,8 @@ class JarIT extends ToolTestBase {
             assertThat(text(jar, "NOTICE.txt")).contains("Commons Compress", "AWS SDK");
             assertThat(text(jar, "LICENSE.txt")).contains("Apache License", "QOS.ch");
             assertThat(text(jar, "THIRD-PARTY.txt")).contains("zstd-jni");
-            assertThat(text(jar, "services/software.amazon.awssdk.http.SdkHttpService")).contains("apache5");
+            assertThat(text(jar, "services/software.amazon.awssdk.http.SdkHttpService"))
+                    .contains("apache5");
         }
     }
 

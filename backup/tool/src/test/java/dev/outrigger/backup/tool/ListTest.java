@@ -19,7 +19,10 @@ class ListTest extends ToolTestBase {
         ManifestTable failed = ManifestTable.failed(new TableName("users"), "no snapshot");
         backups.record(backups.backup("read"), VerificationName.Outcome.VERIFIED);
         backups.record(backups.backup("restored"), VerificationName.Outcome.VERIFIED_BY_RESTORE);
-        backups.record(backups.backup("rotten"), VerificationName.Outcome.DAMAGED, DamagedFile.missing(new ObjectName("x.tar.zst")));
+        backups.record(
+                backups.backup("rotten"),
+                VerificationName.Outcome.DAMAGED,
+                DamagedFile.missing(new ObjectName("x.tar.zst")));
         backups.writer = "node-2";
         backups.backup("half", failed);
 
@@ -34,7 +37,8 @@ class ListTest extends ToolTestBase {
                 Signatures were not checked: give --signing-key-file if the backups are signed.
                 """);
         assertThat(run("show backups rotten").succeeded().out()).contains("Node node-2 has found x.tar.zst missing.");
-        assertThat(run("verify backups rotten").succeeded().out()).contains("is intact", "has found it damaged earlier");
+        assertThat(run("verify backups rotten").succeeded().out())
+                .contains("is intact", "has found it damaged earlier");
     }
 
     @Test
@@ -44,7 +48,8 @@ class ListTest extends ToolTestBase {
         backups.product = "other";
         backups.backup("new");
 
-        assertThat(run("list backups --writer node-1 --json").each("backups", "backup_id")).containsExactly("old");
+        assertThat(run("list backups --writer node-1 --json").each("backups", "backup_id"))
+                .containsExactly("old");
         assertThat(run("list backups --writer node").succeeded().out())
                 .contains("No backups of writer 'node'", "Left out: 2 backups of node-2, node-1.");
         assertThat(run("list backups").out()).contains("PRODUCT", "other");
@@ -84,7 +89,8 @@ class ListTest extends ToolTestBase {
         backups.backup("later");
         backups.edit("later-cluster-metadata.json", text -> text.replace("reader_version\":1", "reader_version\":9"));
 
-        assertThat(run("list backups --json").succeeded().each("backups", "status")).containsExactly("completed", "corrupt", "newer_format");
+        assertThat(run("list backups --json").succeeded().each("backups", "status"))
+                .containsExactly("completed", "corrupt", "newer_format");
         run("verify backups cut").failed(ExitCode.DAMAGED, "cut-cluster-metadata.json");
         run("verify backups later").failed(ExitCode.NEWER_FORMAT, "newer version");
     }
@@ -93,11 +99,14 @@ class ListTest extends ToolTestBase {
     void locationsBelowAreNamedAlsoIfThisOneHasBackups() throws Exception {
         backups.backup("empty");
         new TestBackups(home.resolve("backups/old/node-1")).backup("real");
-        Files.writeString(Files.createDirectories(home.resolve("backups/other")).resolve("package-metadata.json"), "{}");
+        Files.writeString(
+                Files.createDirectories(home.resolve("backups/other")).resolve("package-metadata.json"), "{}");
         String below = "file://" + home + "/backups/old/node-1";
 
-        assertThat(run("list backups --json").succeeded().json().optionalStrings("locations_below")).contains(List.of(below));
-        assertThat(run("show backups real").failed(ExitCode.NOT_FOUND, "'real'").out()).contains(below);
+        assertThat(run("list backups --json").succeeded().json().optionalStrings("locations_below"))
+                .contains(List.of(below));
+        assertThat(run("show backups real").failed(ExitCode.NOT_FOUND, "'real'").out())
+                .contains(below);
     }
 
     @Test

@@ -28,7 +28,8 @@ class NoWritesTest extends ToolTestBase {
         Files.setPosixFilePermissions(backups.directory, PosixFilePermissions.fromString("r-x------"));
         Files.setLastModifiedTime(backups.directory, FileTime.fromMillis(0));
 
-        for (String line : List.of("list backups", "show backups b1 --files", "verify backups b1", "extract backups b1 --to out")) {
+        for (String line : List.of(
+                "list backups", "show backups b1 --files", "verify backups b1", "extract backups b1 --to out")) {
             run(line).succeeded();
         }
         run("verify backups bad").failed(ExitCode.DAMAGED, "is damaged");

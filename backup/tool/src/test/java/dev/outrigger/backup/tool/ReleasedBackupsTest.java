@@ -30,15 +30,18 @@ class ReleasedBackupsTest extends ToolTestBase {
     void theBackupsOfKvNodeAreListedVerifiedAndExtracted(Path release) throws Exception {
         unpack(release.resolve("kv.tar.gz"));
 
-        assertThat(run("list var/backups/kv --json").succeeded().each("backups", "backup_id")).containsExactly("tuesday", "monday");
+        assertThat(run("list var/backups/kv --json").succeeded().each("backups", "backup_id"))
+                .containsExactly("tuesday", "monday");
         run("verify var/backups/kv monday").succeeded();
         run("extract var/backups/kv tuesday --to out").succeeded();
 
         assertThat(tree("out").stream().filter(path -> !path.endsWith("metadata.json")))
                 .contains("lower/0/CURRENT")
-                .containsExactlyInAnyOrderElementsOf(run("show var/backups/kv tuesday --files --json").succeeded().json().objects("files").stream()
-                        .map(file -> file.string("table") + "/" + file.longValue("shard") + "/" + file.string("path"))
-                        .toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        run("show var/backups/kv tuesday --files --json").succeeded().json().objects("files").stream()
+                                .map(file -> file.string("table") + "/" + file.longValue("shard") + "/"
+                                        + file.string("path"))
+                                .toList());
     }
 
     @ParameterizedTest
@@ -47,20 +50,28 @@ class ReleasedBackupsTest extends ToolTestBase {
         unpack(release.resolve("notes.tar.gz"));
         Files.writeString(home.resolve("key"), "fixture-signing-key-of-32-bytes!");
 
-        assertThat(run("list var/backups/notes --signing-key-file key --json").succeeded().each("backups", "signature")).containsExactly("valid");
+        assertThat(run("list var/backups/notes --signing-key-file key --json")
+                        .succeeded()
+                        .each("backups", "signature"))
+                .containsExactly("valid");
         run("verify var/backups/notes signed --signing-key-file key").succeeded();
         run("extract var/backups/notes signed --signing-key-file key --to out").succeeded();
-        assertThat(tree("var/lib/notes/staging")).filteredOn(path -> path.matches(".*\\.(txt|bin)")).hasSize(4).allSatisfy(staged ->
-                assertThat(home.resolve("out" + staged.substring(staged.indexOf('/'))))
+        assertThat(tree("var/lib/notes/staging"))
+                .filteredOn(path -> path.matches(".*\\.(txt|bin)"))
+                .hasSize(4)
+                .allSatisfy(staged -> assertThat(home.resolve("out" + staged.substring(staged.indexOf('/'))))
                         .hasSameBinaryContentAs(home.resolve("var/lib/notes/staging/" + staged)));
 
         TestBackups.flipByte(home.resolve("var/backups/notes/shard-2-notes-signed.tar.zst"));
-        assertThat(run("verify var/backups/notes signed").failed(ExitCode.DAMAGED, "1 of 5 files").out())
+        assertThat(run("verify var/backups/notes signed")
+                        .failed(ExitCode.DAMAGED, "1 of 5 files")
+                        .out())
                 .startsWith("corrupt: shard-2-notes-signed.tar.zst (table notes, shard 2): ");
     }
 
     private void unpack(Path archive) throws IOException {
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
+        try (TarArchiveInputStream tar =
+                new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (!entry.isDirectory()) {
                     Path file = entry.resolveIn(home);

@@ -23,15 +23,17 @@ record Run(int code, String out, String err) {
     static Run in(Path directory, Map<String, String> variables, boolean terminal, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = BackupTool.run(
-                new Invocation(List.of(arguments), variables, directory, out, new PrintStream(err, true, UTF_8), terminal));
+        int code = BackupTool.run(new Invocation(
+                List.of(arguments), variables, directory, out, new PrintStream(err, true, UTF_8), terminal));
         return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
     }
 
     /** Prepares a JVM that knows no AWS settings of this machine, and asks no other host. */
     static ProcessBuilder java(Path directory, String... arguments) {
         ProcessBuilder process = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m", "-XX:TieredStopAtLevel=1");
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx64m",
+                "-XX:TieredStopAtLevel=1");
         process.command().addAll(List.of(arguments));
         process.environment().clear();
         process.environment()
@@ -70,6 +72,8 @@ record Run(int code, String out, String err) {
 
     /** Returns a field of each object in an array. */
     List<String> each(String array, String field) {
-        return json().objects(array).stream().map(object -> object.string(field)).toList();
+        return json().objects(array).stream()
+                .map(object -> object.string(field))
+                .toList();
     }
 }

@@ -21,7 +21,8 @@ class SignatureTest extends ToolTestBase {
 
         for (String line : List.of("show backups b1", "verify backups b1", "extract backups b1 --to out")) {
             assertThat(run(line).succeeded().out()).contains("The signature was not checked");
-            assertThat(run(line.replace("out", "out2") + WITH_KEY).succeeded().out()).contains("The signature is valid.");
+            assertThat(run(line.replace("out", "out2") + WITH_KEY).succeeded().out())
+                    .contains("The signature is valid.");
         }
     }
 
@@ -46,7 +47,8 @@ class SignatureTest extends ToolTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', LF, without the line end", "'', CRLF, without the line end", "LF, '', with LF", "LF, CRLF, with LF"})
+    @CsvSource({"'', LF, without the line end", "'', CRLF, without the line end", "LF, '', with LF", "LF, CRLF, with LF"
+    })
     void aLineEndCountsAsOnANodeAndIsNamed(String ofNode, String ofFile, String words) throws Exception {
         backups.signWith(keyWith(ofNode));
         backups.backup("b1");

@@ -25,7 +25,11 @@ class SmallHeapTest extends ToolTestBase {
 
     private ProcessBuilder tool(String line) {
         ProcessBuilder process = Run.java(
-                home, "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"), BackupTool.class.getName());
+                home,
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                System.getProperty("java.class.path"),
+                BackupTool.class.getName());
         process.command().addAll(List.of(line.split(" ")));
         return process;
     }
@@ -33,7 +37,8 @@ class SmallHeapTest extends ToolTestBase {
     @Test
     void twoGigabytesAreExtractedAndAnInterruptedExtractionDoesNotLookWhole() throws Exception {
         long bytes = (1L << 31) + 1;
-        backups.backup("b1", backups.table("b1", "big", List.of(List.of(new ShardFile("data", bytes, () -> noise(bytes))))));
+        backups.backup(
+                "b1", backups.table("b1", "big", List.of(List.of(new ShardFile("data", bytes, () -> noise(bytes))))));
 
         Process interrupted = tool("extract backups b1 --to cut").start();
         await().until(() -> Files.exists(home.resolve("cut/big~incomplete/0~incomplete/data")));
@@ -43,7 +48,8 @@ class SmallHeapTest extends ToolTestBase {
 
         Run.of(tool("extract backups b1 --to out")).succeeded();
         assertThat(Files.size(home.resolve("backups/shard-0-big-b1.tar.zst"))).isGreaterThan(bytes);
-        assertThat(checksum(Files.newInputStream(home.resolve("out/big/0/data")))).isEqualTo(checksum(noise(bytes)));
+        assertThat(checksum(Files.newInputStream(home.resolve("out/big/0/data"))))
+                .isEqualTo(checksum(noise(bytes)));
     }
 
     private static InputStream noise(long bytes) {
@@ -79,7 +85,9 @@ class SmallHeapTest extends ToolTestBase {
             backups.backup("b" + i, backups.table("b" + i, "orders", 0), backups.table("b" + i, "users", 0));
         }
 
-        assertThat(Run.of(tool("list backups --json --signing-key-file key")).succeeded().each("backups", "backup_id"))
+        assertThat(Run.of(tool("list backups --json --signing-key-file key"))
+                        .succeeded()
+                        .each("backups", "backup_id"))
                 .hasSize(5_000)
                 .startsWith("b4999");
         assertThat(Run.of(tool("list backups")).succeeded().out()).hasLineCount(5_004);
@@ -101,12 +109,14 @@ class SmallHeapTest extends ToolTestBase {
         backups.backup("b1", backups.table("b1", "many", List.of(files)));
 
         Path json = home.resolve("files.json");
-        Run.of(tool("show backups b1 --files --json").redirectOutput(json.toFile())).succeeded();
+        Run.of(tool("show backups b1 --files --json").redirectOutput(json.toFile()))
+                .succeeded();
         int[] shown = {0};
         JsonReader.object(Files.readAllBytes(json), Integer.MAX_VALUE, "files", file -> shown[0]++);
         assertThat(shown[0]).isEqualTo(1_000_000);
 
-        Run.of(tool("extract backups b1 --to out --table many --shard 0 --file segment-1999999")).succeeded();
+        Run.of(tool("extract backups b1 --to out --table many --shard 0 --file segment-1999999"))
+                .succeeded();
         assertThat(tree("out")).containsExactly("segment-1999999");
     }
 }

@@ -77,9 +77,12 @@ final class TestBackups {
     }
 
     ManifestTable table(String id, String name, int shards) throws Exception {
-        return table(id, name, IntStream.range(0, shards)
-                .mapToObj(shard -> List.of(file("a.txt", name + " " + shard), file("sub/b.txt", "b")))
-                .toList());
+        return table(
+                id,
+                name,
+                IntStream.range(0, shards)
+                        .mapToObj(shard -> List.of(file("a.txt", name + " " + shard), file("sub/b.txt", "b")))
+                        .toList());
     }
 
     static ShardFile file(String path, String content) {
@@ -104,7 +107,8 @@ final class TestBackups {
         }
         byte[] metadata = new TableMetadata(table, TableDescription.NONE, described).encode();
         Files.write(directory.resolve(names.metadata(table).value()), metadata);
-        return ManifestTable.completed(table, new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata)), written);
+        return ManifestTable.completed(
+                table, new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata)), written);
     }
 
     Manifest backup(String id, ManifestTable... tables) throws IOException {
@@ -115,14 +119,18 @@ final class TestBackups {
                 Optional.of(new BackupOrigin(new WriterName(writer), 1, Optional.empty())),
                 new Product(product, "1.0"),
                 "token",
-                Stream.of(tables).anyMatch(table -> table.error().isPresent()) ? ManifestStatus.PARTIAL : ManifestStatus.COMPLETED,
+                Stream.of(tables).anyMatch(table -> table.error().isPresent())
+                        ? ManifestStatus.PARTIAL
+                        : ManifestStatus.COMPLETED,
                 new StoreCapabilities(true, false),
                 "file:///var/backups",
                 List.of(tables)));
     }
 
     Manifest write(Manifest manifest) throws IOException {
-        Files.write(directory.resolve(new BackupNames(manifest.id()).manifest().value()), signer.codec().encode(manifest));
+        Files.write(
+                directory.resolve(new BackupNames(manifest.id()).manifest().value()),
+                signer.codec().encode(manifest));
         return manifest;
     }
 
@@ -132,7 +140,9 @@ final class TestBackups {
         new VerificationRecords(new DirectoryStore(location, AllowedLocations.of(List.of(location))))
                 .add(
                         new VerificationRecord(
-                                Instant.parse("2026-02-01T00:00:00Z"), "node-2", VerificationResult.of(backup.id(), "token", 6, List.of(damaged))),
+                                Instant.parse("2026-02-01T00:00:00Z"),
+                                "node-2",
+                                VerificationResult.of(backup.id(), "token", 6, List.of(damaged))),
                         outcome,
                         new Random(1));
     }
@@ -151,7 +161,8 @@ final class TestBackups {
     static List<String> tree(Path root) throws IOException {
         try (Stream<Path> all = Files.walk(root)) {
             return all.skip(1)
-                    .filter(path -> !Files.isDirectory(path) || Objects.requireNonNull(path.toFile().list()).length == 0)
+                    .filter(path -> !Files.isDirectory(path)
+                            || Objects.requireNonNull(path.toFile().list()).length == 0)
                     .map(path -> root.relativize(path).toString())
                     .sorted()
                     .toList();

@@ -50,7 +50,11 @@ class BackupArchitectureTest {
 
     @Test
     void theToolHasNoStoreButOneThatRefusesWrites() {
-        assertThat(Stream.of("store.ObjectStore", "store.file.DirectoryStore", "store.s3.S3Store", "internal.repository.ObjectStores")
+        assertThat(Stream.of(
+                                "store.ObjectStore",
+                                "store.file.DirectoryStore",
+                                "store.s3.S3Store",
+                                "internal.repository.ObjectStores")
                         .flatMap(name -> users(type(name)))
                         .filter(outside("tool").negate())
                         .map(BackupArchitectureTest::file))
