@@ -42,7 +42,8 @@ class OptionsTest {
                         Optional.of("eu-west-3"),
                         Duration.ofHours(1),
                         7,
-                        Duration.ofMinutes(90)),
+                        Duration.ofMinutes(90),
+                        Optional.empty()),
                 Optional.of(Path.of("p")),
                 Duration.ofSeconds(16),
                 Options.DEFAULT.settings());

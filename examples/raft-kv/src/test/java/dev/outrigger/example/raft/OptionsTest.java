@@ -48,6 +48,7 @@ class OptionsTest {
                 "--peer-token-file=t",
                 "--peer-ca=c",
                 "--backup-root=s3://bucket/p",
+                "--signing-key-file=k",
                 "--drain-seconds=16");
 
         assertThat(options)
@@ -66,7 +67,8 @@ class OptionsTest {
                                 Optional.empty(),
                                 Duration.ZERO,
                                 14,
-                                Duration.ZERO),
+                                Duration.ZERO,
+                                Optional.of(Path.of("k"))),
                         Duration.ofSeconds(16)));
         assertThat(options.localNodes()).extracting(MemberAddress::id).containsExactly("b");
     }
