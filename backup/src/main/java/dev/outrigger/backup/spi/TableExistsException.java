@@ -7,6 +7,6 @@ public final class TableExistsException extends Exception {
 
     /** Creates the exception for a table. */
     public TableExistsException(TableName table) {
-        super("table: '" + table + "' (expected: one that does not exist)");
+        super("table: '" + table + "' (expected: one that does not exist, or restore_mode overwrite to replace it)");
     }
 }

@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -209,9 +210,7 @@ public final class RestorePlanner {
             case FAIL_IF_EXISTS -> {
                 if (context.target().exists(target)) {
                     throw new RejectedRequestException(
-                            Reason.CONFLICT,
-                            "table: '" + target
-                                    + "' (expected: one that does not exist, or restore_mode overwrite to replace it)");
+                            Reason.CONFLICT, String.valueOf(new TableExistsException(target).getMessage()));
                 }
                 yield false;
             }

@@ -61,13 +61,19 @@ public final class ClusterPlanner {
         boolean hasReplicas = true;
         try {
             local = placement.shards(target);
-            for (int shard : shards) {
+            for (int shard : local) {
                 hasReplicas &= !placement.replicas(target, shard).isEmpty();
             }
         } catch (Exception e) {
             throw new IOException("the placement of shards is unknown now", e);
         }
-        if (shards.isEmpty() || !local.equals(shards) || !hasReplicas) {
+        if (local.isEmpty()) {
+            throw new RejectedRequestException(
+                    Reason.UNUSABLE,
+                    "table: '" + target + "' has no shards in this cluster"
+                            + " (expected: a table that exists, or one that the host can create in a restore)");
+        }
+        if (!local.equals(shards) || !hasReplicas) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
                     "table: '" + target + "' has the shards " + new TreeSet<>(shards) + " in the backup (expected: "

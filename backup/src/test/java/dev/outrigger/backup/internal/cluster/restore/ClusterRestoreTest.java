@@ -383,4 +383,14 @@ public class ClusterRestoreTest {
                 .hasMessageContaining("has the shards [0, 1] in the backup (expected: [0, 1, 2]");
         assertThat(fixture.plans.list()).isEmpty();
     }
+
+    @Test
+    void aTableThatTheClusterCannotHaveIsRejectedInWords() throws Exception {
+        ClusterRestoreFixture fixture = newFixture();
+        fixture.replicas.get(ORDERS).clear();
+        assertThatThrownBy(() -> fixture.members.get(N1).submit(RestoreMode.OVERWRITE))
+                .isInstanceOf(RejectedRequestException.class)
+                .hasMessage("table: 'orders' has no shards in this cluster"
+                        + " (expected: a table that exists, or one that the host can create in a restore)");
+    }
 }
