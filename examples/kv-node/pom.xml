@@ -69,6 +69,12 @@
             <artifactId>outrigger-test-support</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- The drill of a recovery runs the tool. exec:java resolves its libraries anyway, for its own module. -->
+        <dependency>
+            <groupId>dev.outrigger</groupId>
+            <artifactId>outrigger-backup-tool</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <profiles>

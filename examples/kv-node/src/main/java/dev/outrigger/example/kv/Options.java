@@ -57,7 +57,8 @@ public record Options(
               --signing-key-file FILE
                                     key that signs backups; only those with its signature are restored (default: none)
               --s3-endpoint URL     object store other than Amazon S3, such as http://127.0.0.1:9000; its keys are the
-                                    secrets s3.access_key and s3.secret_key, or those that the AWS SDK finds
+                                    secrets s3.access_key and s3.secret_key if they exist at the start, else those
+                                    that the AWS SDK finds
               --s3-region REGION    region of the buckets (default: AWS_REGION, or us-east-1)
               --drain-seconds N     how long to serve requests after being told to stop: 30, 30s or PT30S (default: 0)
               --help                print this text

@@ -35,7 +35,7 @@ final class NodeBackups {
                         new ClusterBackupSource(engine, data.resolve("checkpoints")),
                         new ClusterRestoreTarget(engine, data),
                         data.resolve("ops"))
-                .writer(PRODUCT)
+                .writer(options.clusterName())
                 .plans(new MetadataPlanStore(engine.metadata()))
                 .cluster(
                         new RaftShardPlacement(engine, options.access().isTls() ? "https" : "http"),

@@ -24,6 +24,8 @@ final class ClusterProcesses implements AutoCloseable {
     private final Map<String, List<Integer>> ports = new HashMap<>(); // Raft, RESP, sidecar
     private final Map<String, Running> nodes = new HashMap<>();
     private final Optional<Links> links;
+    private Class<?> main = RaftKv.class;
+    private List<String> machine = List.of();
     private int starts;
 
     /** Creates a cluster without starting its nodes. */
@@ -49,6 +51,13 @@ final class ClusterProcesses implements AutoCloseable {
     /** Starts n1, n2 and n3 with links between them that can be cut, and waits until all of them are ready. */
     static ClusterProcesses ofThreeLinked(Path directory) {
         return new ClusterProcesses(directory, List.of("n1", "n2", "n3"), List.of(), true).startAll();
+    }
+
+    /** Starts all nodes with a main class that takes the options of raft-kv, and with further options of the JVM. Waits until they are ready. */
+    ClusterProcesses startAll(Class<?> program, List<String> machineOptions) {
+        main = program;
+        machine = List.copyOf(machineOptions);
+        return startAll();
     }
 
     private ClusterProcesses startAll() {
@@ -115,7 +124,8 @@ final class ClusterProcesses implements AutoCloseable {
 
     /** Starts a node without waiting for it. */
     void start(String name, String... more) {
-        List<String> command = command(directory);
+        List<String> command = command(directory, main);
+        command.addAll(1, machine);
         links.ifPresent(between -> command.add(1, "-Djdk.net.hosts.file=" + between.hostsOf(name)));
         command.addAll(List.of(layout(), "--node=" + name, "--data=" + directory.resolve("data")));
         command.addAll(options);
@@ -132,6 +142,10 @@ final class ClusterProcesses implements AutoCloseable {
 
     /** Returns the command that runs raft-kv, without its options. */
     static List<String> command(Path directory) {
+        return command(directory, RaftKv.class);
+    }
+
+    private static List<String> command(Path directory, Class<?> main) {
         return new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
@@ -141,7 +155,7 @@ final class ClusterProcesses implements AutoCloseable {
                 "-Dlogback.configurationFile=logback.xml",
                 "-cp",
                 System.getProperty("java.class.path"),
-                RaftKv.class.getName()));
+                main.getName()));
     }
 
     /** Waits until all running nodes are ready. */

@@ -1,0 +1,143 @@
+package dev.outrigger.example.kv;
+
+import static dev.outrigger.testing.RecoveryDrill.LOCATION;
+import static dev.outrigger.testing.RecoveryDrill.backupRequest;
+import static dev.outrigger.testing.RecoveryDrill.content;
+import static dev.outrigger.testing.RecoveryDrill.fill;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.outrigger.example.kv.ScheduledNode.Switch;
+import dev.outrigger.example.kv.store.HashSlot;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.testing.RecoveryDrill;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Loses a table and then the whole node, and follows the guide to disaster recovery with nothing but the bucket and the keys. */
+@Tag("slow")
+class RecoveryDrillTest {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void theGuideBringsBackATableAndANode() throws IOException {
+        try (RecoveryDrill drill = RecoveryDrill.start(directory)) {
+            Map<String, String> data;
+            String writer;
+            try (NodeProcess lost = start(drill, "lost", Optional.empty())) {
+                data = restoreOneTable(drill, lost);
+                lost.post("/api/v1/backup", backupRequest("tuesday"));
+                writer = backups(lost).get(0).string("writer");
+                beginABackupAndARestore(lost);
+            }
+            drill.guide().run("rm -r lost");
+
+            try (NodeProcess replacement = start(drill, "replacement", Optional.of(INTERVAL))) {
+                restoreNode(drill, replacement, writer);
+                assertThat(content(replacement.respPort())).isEqualTo(data);
+                removeLeftovers(drill, replacement, writer);
+            }
+
+            try (NodeProcess another = start(drill, "another", Optional.empty())) {
+                await().untilAsserted(() -> assertThat(overview(another)).contains("If this node replaces"));
+                drill.guide().follow("A new node that replaces none");
+                assertThat(overview(another)).doesNotContain("replaces");
+            }
+            assertThat(drill.guide().remaining()).containsExactly(RecoveryDrill.LOST_MEMBER);
+        }
+    }
+
+    /** Returns the data of the node afterwards. */
+    private static Map<String, String> restoreOneTable(RecoveryDrill drill, NodeProcess node) {
+        fill(node.respPort(), "key-", "monday");
+        node.post("/api/v1/backup", backupRequest("monday"));
+        fill(node.respPort(), "key-", "tuesday");
+
+        drill.guide().follow("One table");
+
+        Map<String, String> data = content(node.respPort());
+        assertThat(data).hasSize(RecoveryDrill.KEYS).allSatisfy((key, value) -> {
+            boolean isInLower = HashSlot.of(key.getBytes(UTF_8)).number() < HashSlot.COUNT / 2;
+            assertThat(value).isEqualTo((isInLower ? "monday:" : "tuesday:") + key);
+        });
+        return data;
+    }
+
+    /** Leaves a lock file and the marker of a restore in the bucket. */
+    private void beginABackupAndARestore(NodeProcess node) {
+        Switch.NO_TRANSFERS.on(directory.resolve("lost"));
+        String job = document(node.post("/api/v1/backup?wait=0", backupRequest("wednesday")).body())
+                .string("job_id");
+        await("the lock file")
+                .until(() -> node.get("/api/v1/jobs/" + job).body().matches("(?s).*\"total_shards\":[1-9].*"));
+        String restore = "{\"backup_id\":\"monday\",\"location\":\"%s\",\"restore_mode\":\"overwrite\"}";
+        assertThat(node.post("/api/v1/restore", restore.formatted(LOCATION)).statusCode())
+                .isEqualTo(202);
+    }
+
+    private static void restoreNode(RecoveryDrill drill, NodeProcess node, String writer) {
+        await("empty backups above the real one").until(() -> ids(backups(node)).indexOf("tuesday") >= ScheduledNode.KEPT);
+        await().untilAsserted(() ->
+                assertThat(overview(node)).contains("If this node replaces " + writer + ", restore its backup tuesday ("));
+        assertThat(content(node.respPort())).isEmpty();
+        fill(node.respPort(), "early-", "not-kept-away");
+
+        drill.restoreLostNode();
+
+        assertThat(overview(node)).doesNotContain("replaces");
+    }
+
+    private static void removeLeftovers(RecoveryDrill drill, NodeProcess node, String writer) {
+        assertThat(ids(backups(node))).as("no rule deletes them").endsWith("tuesday", "monday");
+
+        drill.guide().follow("What the lost node leaves behind");
+
+        await().untilAsserted(() -> assertThat(backups(node))
+                .filteredOn(backup -> writer.equals(backup.string("writer")))
+                .extracting(backup -> backup.string("backup_id"))
+                .containsExactly("tuesday"));
+        await().untilAsserted(() -> assertThat(drill.guide().run("tool list $AT")).doesNotContain("wednesday"));
+    }
+
+    private NodeProcess start(RecoveryDrill drill, String name, Optional<Duration> interval) throws IOException {
+        NodeProcess node = ScheduledNode.launch(
+                        Files.createDirectory(directory.resolve(name)),
+                        List.of(LOCATION),
+                        interval,
+                        RecoveryDrill.machineOptions(),
+                        drill.nodeOptions())
+                .awaitReadiness();
+        drill.useSidecar(node.opsPort());
+        return node;
+    }
+
+    private static String overview(NodeProcess node) {
+        return node.get("/?verbose").body();
+    }
+
+    private static List<JsonObject> backups(NodeProcess node) {
+        return document(node.get("/api/v1/backups?location=" + LOCATION).body()).objects("backups");
+    }
+
+    private static List<String> ids(List<JsonObject> backups) {
+        return backups.stream().map(backup -> backup.string("backup_id")).toList();
+    }
+
+    private static JsonObject document(String json) {
+        return JsonReader.object(json.getBytes(UTF_8), 1 << 20);
+    }
+}
