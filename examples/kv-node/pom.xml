@@ -61,11 +61,6 @@
         </dependency>
         <dependency>
             <groupId>dev.outrigger</groupId>
-            <artifactId>outrigger-backup-tool</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-test-support</artifactId>
             <scope>test</scope>
         </dependency>

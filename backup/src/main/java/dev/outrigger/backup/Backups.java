@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.RestoreService;
+import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.jobs.VerifyTask;
 import dev.outrigger.backup.internal.jobs.WaitingBackups;
@@ -54,11 +55,15 @@ import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskState;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -236,9 +241,7 @@ public final class Backups implements Extension, AutoCloseable {
                 new BackupOverview(
                         maintenance,
                         this::locations,
-                        scheduler::nextBackup,
-                        services.backup().writer(),
-                        search::note),
+                        this::node),
                 latest,
                 jobs,
                 sidecar));
@@ -248,7 +251,12 @@ public final class Backups implements Extension, AutoCloseable {
         return DryRunGuard.protect(routes);
     }
 
-    /** Returns all locations that this node knows. */
+    private BackupOverview.Node node() {
+Optional<Instant> restoredAt = queue.tasks(RestoreTask.TYPE).filter(job -> job.state() == TaskState.COMPLETED).map(Task::updatedAt).max(Comparator.naturalOrder());
+return new BackupOverview.Node(services.backup().writer(), scheduler.nextBackup(), restoredAt, search.note());
+}
+
+/** Returns all locations that this node knows. */
     private Set<Location> locations() {
         Set<Location> locations = new LinkedHashSet<>(backups.locations());
         locations.addAll(policies.locations());

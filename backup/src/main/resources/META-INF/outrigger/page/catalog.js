@@ -37,6 +37,7 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @property {string} writer that of this node
  * @property {{ message: string, since: string, backups: (Reference & { timestamp: string })[] }} [replacement]
  * @property {string | null} next_backup_at
+ * @property {string | null} restored_at
  * @property {string} [latest_failure]
  * @property {string} [latest_failure_at]
  * @property {string} [latest_failure_location]

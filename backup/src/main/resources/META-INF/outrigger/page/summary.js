@@ -6,6 +6,7 @@ import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { ago, dateTime, until } from './text.js';
 
+/** @typedef {import('./catalog.js').Backup} Backup */
 /** @typedef {import('./catalog.js').Catalog} Catalog */
 /** @typedef {import('./catalog.js').State} State */
 
@@ -57,6 +58,16 @@ export const facts = ({ backups: catalog }) =>
 const doubt = ({ locations, truncated, backups }) =>
     (locations.some(location => location.error) && 'Not known') || (truncated && `None of the newest ${backups.length}`);
 
+/**
+ * The note ends with a restore, but the backups that a new node has made until then are still empty.
+ *
+ * @type {(backup: Backup, catalog: Catalog) => boolean}
+ */
+const isBeforeRestore = (backup, { restored_at: restored }) => Date.parse(backup.timestamp ?? '') < Date.parse(restored ?? '');
+
+/** @type {(backup: Backup, catalog: Catalog) => string} */
+const made = (backup, catalog) => `made ${ago(backup.timestamp)}${isBeforeRestore(backup, catalog) ? ', before the last restore' : ''}`;
+
 /** @type {(catalog: Catalog) => string[]} */
 function lastGood(catalog) {
     const { backups, next_backup_at: next, latest_failure: failure, latest_failure_at: at } = catalog;
@@ -67,7 +78,8 @@ function lastGood(catalog) {
     const good = backups.filter(backup => backup.status === 'completed');
     const own = good.find(backup => isOwn(backup, catalog));
     if (own) {
-        return [`made ${ago(own.timestamp)}`, `${size(own)}. ${schedule}`, address(own)];
+        const advice = isBeforeRestore(own, catalog) ? 'It may lack the restored data, so back up again. ' : '';
+        return [made(own, catalog), `${size(own)}. ${advice}${schedule}`, address(own)];
     }
     const other = good[0] ? `One of ${good[0].writer ? 'another' : 'an unknown'} writer was made ${ago(good[0].timestamp)}. ` : '';
     return [doubt(catalog) || (other ? 'None of this writer' : 'None'), other + schedule, ALL];
@@ -81,7 +93,7 @@ function lastProven(catalog) {
     const own = catalog.backups.filter(backup => isOwn(backup, catalog));
     const proven = own.find(provenAt);
     if (proven) {
-        return [`made ${ago(proven.timestamp)}`, `A rehearsal restored it ${ago(provenAt(proven))}.`, address(proven)];
+        return [made(proven, catalog), `A rehearsal restored it ${ago(provenAt(proven))}.`, address(proven)];
     }
     const verified = own.find(backup => backup.status === 'completed' && backup.verified_at);
     const remark = verified ? `One was verified ${ago(verified.verified_at)}, but not restored.` : 'No rehearsal has restored one.';

@@ -49,9 +49,7 @@ public final class BackupOverview {
 
     private final MaintenanceService maintenance;
     private final Supplier<Set<Location>> locations;
-    private final Supplier<Optional<Instant>> nextBackup;
-    private final WriterName writer;
-    private final Supplier<Optional<ReplacementNote>> note;
+    private final Supplier<Node> node;
     private final DaemonThreadPool threads = DaemonThreadPool.of("list", MAX_THREADS);
 
     /** The queries that are not answered yet. So a location that hangs has one thread, however often it is asked. */
@@ -62,23 +60,20 @@ public final class BackupOverview {
     /** The locations that have failed last time. The status page asks every few seconds, and the log has each outage once. */
     private final Set<Location> failing = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param locations returns the known locations
-     * @param nextBackup returns when the next scheduled backup is due
-     * @param writer of this node
-     */
-    public BackupOverview(
-            MaintenanceService maintenance,
-            Supplier<Set<Location>> locations,
-            Supplier<Optional<Instant>> nextBackup,
-            WriterName writer,
-            Supplier<Optional<ReplacementNote>> note) {
+    /** @param locations returns the known locations */
+    public BackupOverview(MaintenanceService maintenance, Supplier<Set<Location>> locations, Supplier<Node> node) {
         this.maintenance = maintenance;
         this.locations = locations;
-        this.nextBackup = nextBackup;
-        this.writer = writer;
-        this.note = note;
+        this.node = node;
     }
+
+    /**
+     * What a reader must know about this node to judge its backups.
+     *
+     * @param nextBackup when the next scheduled backup is due on this node
+     * @param restoredAt when the last restore has completed that was requested from this node
+     */
+    public record Node(WriterName writer, Optional<Instant> nextBackup, Optional<Instant> restoredAt, Optional<ReplacementNote> note) {}
 
     /** A backup, and the restores that use it. */
     record Found(BackupEntry entry, List<BackupMarker> restores) {}
@@ -89,16 +84,12 @@ public final class BackupOverview {
      * @param backups the newest first; those with a corrupt manifest last
      * @param truncated whether there are more
      * @param locations why the backups at a location could not be listed now; empty if they were
-     * @param nextBackup when the next scheduled backup is due on this node
-     * @param writer of this node
      */
     record Result(
             List<Found> backups,
             boolean truncated,
             TreeMap<String, Optional<String>> locations,
-            Optional<Instant> nextBackup,
-            WriterName writer,
-            Optional<ReplacementNote> note) {}
+            Node node) {}
 
     private record Query(Location location, int limit) {}
 
@@ -137,9 +128,7 @@ public final class BackupOverview {
                 backups.subList(0, Math.min(limit, backups.size())),
                 truncated || backups.size() > limit,
                 errors,
-                nextBackup.get(),
-                writer,
-                note.get());
+                node.get());
     }
 
     /** Lists the newest backups of each location. */

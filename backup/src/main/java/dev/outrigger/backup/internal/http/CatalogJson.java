@@ -38,7 +38,7 @@ final class CatalogJson {
 
     /**
      * Returns the backups of several locations: {@code {backups, truncated, next:null, locations:[{location, error}], next_backup_at, writer,
-     * replacement, latest_failure, …}}.
+     * restored_at, replacement, latest_failure, …}}.
      */
     static byte[] overview(BackupOverview.Result result, Optional<EndedBackup> failure) {
         return JsonWriter.object(json -> {
@@ -53,9 +53,10 @@ final class CatalogJson {
                             result.locations().entrySet(),
                             (fields, location) -> fields.field("location", location.getKey())
                                     .field("error", location.getValue().orElse(null)))
-                    .field("next_backup_at", result.nextBackup().orElse(null))
-                    .field("writer", result.writer().value());
-            result.note().ifPresent(note -> json.object("replacement", note::write));
+                    .field("next_backup_at", result.node().nextBackup().orElse(null))
+                    .field("writer", result.node().writer().value())
+.field("restored_at", result.node().restoredAt().orElse(null));
+            result.node().note().ifPresent(note -> json.object("replacement", note::write));
             writeFailure(json, failure);
         });
     }

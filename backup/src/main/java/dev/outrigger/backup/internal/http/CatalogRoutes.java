@@ -114,7 +114,8 @@ public final class CatalogRoutes {
                                             .field("error", JsonSchema.string().nullable())))
                             .optional("next_backup_at", JsonSchema.time().nullable())
                             .optional("writer", JsonSchema.string())
-                            .optional("replacement", ReplacementRoutes.NOTE)
+                            .optional("restored_at", JsonSchema.time().nullable())
+.optional("replacement", ReplacementRoutes.NOTE)
                             .optional("latest_failure", JsonSchema.string())
                             .optional("latest_failure_at", JsonSchema.time())
                             .optional("latest_failure_location", JsonSchema.string()));

@@ -96,6 +96,7 @@ class ReplacementPageTest {
 
         browser.click("Overview");
         browser.await(() -> browser.count("#facts a") == 2 && browser.count("#replacement") == 0);
+        browser.await(() -> browser.text("#facts").contains("before the last restore"));
         browser.lookAt("replacement-restored");
     }
 
