@@ -275,7 +275,9 @@ class RestorePlannerTest {
         RestoreRequest request = request(RestoreMode.FAIL_IF_EXISTS, Map.of(), "users");
         List<RestoredTable> tables = fixture.run(FaultInjector.none(), request, control);
         assertThat(tables).extracting(RestoredTable::status).containsExactly("failed");
-        assertThat(tables.get(0).error()).contains("table: 'users' (expected: one that does not exist, or restore_mode overwrite to replace it)");
+        assertThat(tables.get(0).error())
+                .contains(
+                        "table: 'users' (expected: one that does not exist, or restore_mode overwrite to replace it)");
         assertThat(fixture.contents(RestoreFixture.USERS)).containsEntry("shards/0/log", "appeared");
         fixture.assertSettled("a table appeared");
     }

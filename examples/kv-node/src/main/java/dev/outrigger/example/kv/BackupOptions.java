@@ -45,8 +45,8 @@ public record BackupOptions(
         Optional<Path> signingKey) {
 
     /** Allows only the directory {@code backups} beside the data. */
-    public static final BackupOptions DEFAULT =
-            new BackupOptions(List.of(), Optional.empty(), Optional.empty(), Duration.ZERO, 14, Duration.ZERO, Optional.empty());
+    public static final BackupOptions DEFAULT = new BackupOptions(
+            List.of(), Optional.empty(), Optional.empty(), Duration.ZERO, 14, Duration.ZERO, Optional.empty());
 
     private static final int MAX_MINUTES = 60 * 24 * 366;
     private static final int MAX_KEPT = 100_000;
@@ -100,7 +100,9 @@ public record BackupOptions(
     BackupOptions with(Settings settings) {
         List<String> listed = new ArrayList<>();
         settings.ifListed(Setting.BACKUP_ROOTS, listed::addAll);
-        return listed.isEmpty() ? this : new BackupOptions(listed, s3Endpoint, s3Region, interval, kept, proofInterval, signingKey);
+        return listed.isEmpty()
+                ? this
+                : new BackupOptions(listed, s3Endpoint, s3Region, interval, kept, proofInterval, signingKey);
     }
 
     private static int parseKept(CommandLine line) throws UsageException {

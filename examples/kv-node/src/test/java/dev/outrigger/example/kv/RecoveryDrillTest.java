@@ -80,7 +80,8 @@ class RecoveryDrillTest {
     /** Leaves a lock file and the marker of a restore in the bucket. */
     private void beginABackupAndARestore(NodeProcess node) {
         Switch.NO_TRANSFERS.on(directory.resolve("lost"));
-        String job = document(node.post("/api/v1/backup?wait=0", backupRequest("wednesday")).body())
+        String job = document(node.post("/api/v1/backup?wait=0", backupRequest("wednesday"))
+                        .body())
                 .string("job_id");
         await("the lock file")
                 .until(() -> node.get("/api/v1/jobs/" + job).body().matches("(?s).*\"total_shards\":[1-9].*"));
@@ -90,9 +91,10 @@ class RecoveryDrillTest {
     }
 
     private static void restoreNode(RecoveryDrill drill, NodeProcess node, String writer) {
-        await("empty backups above the real one").until(() -> ids(backups(node)).indexOf("tuesday") >= ScheduledNode.KEPT);
-        await().untilAsserted(() ->
-                assertThat(overview(node)).contains("If this node replaces " + writer + ", restore its backup tuesday ("));
+        await("empty backups above the real one")
+                .until(() -> ids(backups(node)).indexOf("tuesday") >= ScheduledNode.KEPT);
+        await().untilAsserted(() -> assertThat(overview(node))
+                .contains("If this node replaces " + writer + ", restore its backup tuesday ("));
         assertThat(content(node.respPort())).isEmpty();
         fill(node.respPort(), "early-", "not-kept-away");
 
@@ -110,7 +112,8 @@ class RecoveryDrillTest {
                 .filteredOn(backup -> writer.equals(backup.string("writer")))
                 .extracting(backup -> backup.string("backup_id"))
                 .containsExactly("tuesday"));
-        await().untilAsserted(() -> assertThat(drill.guide().run("tool list $AT")).doesNotContain("wednesday"));
+        await().untilAsserted(
+                        () -> assertThat(drill.guide().run("tool list $AT")).doesNotContain("wednesday"));
     }
 
     private NodeProcess start(RecoveryDrill drill, String name, Optional<Duration> interval) throws IOException {

@@ -45,9 +45,8 @@ class RecoveryDrillTest {
                 replaceMember(drill, lost);
                 assertThat(content(lost.resp("n4"))).isEqualTo(data);
                 // The search of the new member has ended, and has not led to a note.
-                await().until(() -> Http.get(lost.ops("n4"), "/api/v1/replacement")
-                        .body()
-                        .contains("\"state\":null"));
+                await().until(() ->
+                        Http.get(lost.ops("n4"), "/api/v1/replacement").body().contains("\"state\":null"));
                 assertThat(overview(lost, "n4")).doesNotContain("replaces");
             }
             drill.guide().run("rm -r lost");
@@ -63,7 +62,7 @@ class RecoveryDrillTest {
         drill.guide().run("rm -r lost/data/n3");
         ClusterAnswers answers = new ClusterAnswers(cluster);
         await().untilAsserted(
-                () -> assertThat(answers.members("n1")).contains(answers.member("n3", "unreachable", "n1")));
+                        () -> assertThat(answers.members("n1")).contains(answers.member("n3", "unreachable", "n1")));
         await().until(() -> List.of("n1", "n2").contains(cluster.leader("n1")));
 
         drill.guide().follow(RecoveryDrill.LOST_MEMBER);
@@ -82,7 +81,8 @@ class RecoveryDrillTest {
         });
         assertThat(client.backups("a")).hasSizeGreaterThan(2).endsWith("tuesday");
         for (String member : cluster.names()) {
-            await(member).untilAsserted(() -> assertThat(overview(cluster, member)).contains(NOTE));
+            await(member)
+                    .untilAsserted(() -> assertThat(overview(cluster, member)).contains(NOTE));
         }
         assertThat(content(cluster.resp("a"))).isEmpty();
 
@@ -91,11 +91,13 @@ class RecoveryDrillTest {
         for (String member : cluster.names()) {
             cluster.awaitReady(member);
             assertThat(content(cluster.resp(member))).isEqualTo(data);
-            await(member).untilAsserted(() -> assertThat(overview(cluster, member)).doesNotContain("replaces"));
+            await(member)
+                    .untilAsserted(() -> assertThat(overview(cluster, member)).doesNotContain("replaces"));
         }
     }
 
-    private ClusterProcesses start(RecoveryDrill drill, String name, Class<?> main, String... members) throws IOException {
+    private ClusterProcesses start(RecoveryDrill drill, String name, Class<?> main, String... members)
+            throws IOException {
         List<String> options = new ArrayList<>(drill.nodeOptions());
         options.addAll(List.of("--cluster-name=" + NAME, "--backup-keep=2"));
         ClusterProcesses cluster = new ClusterProcesses(

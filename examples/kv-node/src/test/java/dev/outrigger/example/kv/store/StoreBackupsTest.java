@@ -338,7 +338,8 @@ class StoreBackupsTest {
         StagedTable staged = snapshot.stage(backups, "r1", "lower", false);
         assertThatThrownBy(() -> backups.commit(staged))
                 .isInstanceOf(TableExistsException.class)
-                .hasMessage("table: 'lower' (expected: one that does not exist, or restore_mode overwrite to replace it)");
+                .hasMessage(
+                        "table: 'lower' (expected: one that does not exist, or restore_mode overwrite to replace it)");
 
         tables.drop(LOWER);
         backups.commit(staged);
