@@ -77,7 +77,7 @@ public final class PageCommands {
     /** Runs the commands between a heading and the next one. */
     public void follow(String heading) {
         assertThat(sections).containsKey(heading);
-        for (Command command : sections.get(heading)) {
+        for (Command command : sections.getOrDefault(heading, List.of())) {
             if (DEFINITION.matcher(command.text()).matches()) {
                 definitions.add(shown.withRealIds(command.text()));
             } else {

@@ -88,7 +88,9 @@ public final class RecoveryDrill implements AutoCloseable {
     /** Returns the options of a node that signs its backups. */
     public List<String> nodeOptions() {
         return List.of(
-                "--backup-root=" + LOCATION, "--s3-endpoint=" + bucket.endpoint(), "--signing-key-file=" + signingKey);
+                "--backup-root=" + LOCATION,
+                "--s3-endpoint=" + bucket.endpoint(),
+                "--backup-signing-key-file=" + signingKey);
     }
 
     /** Sends the later commands of the guide to a sidecar on loopback. */

@@ -78,7 +78,7 @@ public record BackupOptions(
                 line.duration("--backup-minutes", ChronoUnit.MINUTES, MAX_MINUTES),
                 parseKept(line),
                 line.duration("--prove-minutes", ChronoUnit.MINUTES, MAX_MINUTES),
-                line.path("--signing-key-file"));
+                line.path("--backup-signing-key-file"));
     }
 
     private static String parseRoot(String root) throws UsageException {
@@ -152,7 +152,8 @@ public record BackupOptions(
         try {
             return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw new IOException("--signing-key-file: " + file + " (expected: a file that this user can read)", e);
+            throw new IOException(
+                    "--backup-signing-key-file: " + file + " (expected: a file that this user can read)", e);
         }
     }
 

@@ -54,7 +54,7 @@ public record Options(
               --backup-minutes N    make a backup at the first root every N minutes, or 6h or 1d (default: 0, none)
               --backup-keep N       how many of these backups to keep (default: 14)
               --prove-minutes N     restore the newest backup every N minutes on trial, beside the data (default: 0, never)
-              --signing-key-file FILE
+              --backup-signing-key-file FILE
                                     key that signs backups; only those with its signature are restored (default: none)
               --s3-endpoint URL     object store other than Amazon S3, such as http://127.0.0.1:9000; its keys are the
                                     secrets s3.access_key and s3.secret_key if they exist at the start, else those

@@ -64,7 +64,8 @@ public record Options(
               --backup-minutes N    make a backup of the cluster at the first root every N minutes, or 6h or 1d (default: 0, none)
               --backup-keep N       how many of these backups to keep (default: 14)
               --prove-minutes N     restore the newest backup every N minutes on trial, beside the data (default: 0, never)
-              --signing-key-file FILE  key that signs backups, the same on all nodes (default: none)
+              --backup-signing-key-file FILE
+                                    key that signs backups, the same on all nodes (default: none)
               --s3-endpoint URL     object store other than Amazon S3
               --s3-region REGION    region of the buckets (default: AWS_REGION, or us-east-1)
               --drain-seconds N     how long to serve requests after being told to stop: 30, 30s or PT30S (default: 0)

@@ -48,7 +48,7 @@ class OptionsTest {
                 "--peer-token-file=t",
                 "--peer-ca=c",
                 "--backup-root=s3://bucket/p",
-                "--signing-key-file=k",
+                "--backup-signing-key-file=k",
                 "--drain-seconds=16");
 
         assertThat(options)
