@@ -237,14 +237,7 @@ public final class Backups implements Extension, AutoCloseable {
         routes.addAll(topology.routes(jobs, sidecar));
         routes.addAll(JobRoutes.of(queue, sidecar.adminPrefix(), sidecar::isDraining));
         routes.addAll(CatalogRoutes.of(
-                maintenance,
-                new BackupOverview(
-                        maintenance,
-                        this::locations,
-                        this::node),
-                latest,
-                jobs,
-                sidecar));
+                maintenance, new BackupOverview(maintenance, this::locations, this::node), latest, jobs, sidecar));
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
         routes.addAll(ReplacementRoutes.of(services.replacement(), search::note, sidecar));
         routes.addAll(RestoreRoutes.of(restores, maintenance, jobs, sidecar));
@@ -252,11 +245,14 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     private BackupOverview.Node node() {
-Optional<Instant> restoredAt = queue.tasks(RestoreTask.TYPE).filter(job -> job.state() == TaskState.COMPLETED).map(Task::updatedAt).max(Comparator.naturalOrder());
-return new BackupOverview.Node(services.backup().writer(), scheduler.nextBackup(), restoredAt, search.note());
-}
+        Optional<Instant> restoredAt = queue.tasks(RestoreTask.TYPE)
+                .filter(job -> job.state() == TaskState.COMPLETED)
+                .map(Task::updatedAt)
+                .max(Comparator.naturalOrder());
+        return new BackupOverview.Node(services.backup().writer(), scheduler.nextBackup(), restoredAt, search.note());
+    }
 
-/** Returns all locations that this node knows. */
+    /** Returns all locations that this node knows. */
     private Set<Location> locations() {
         Set<Location> locations = new LinkedHashSet<>(backups.locations());
         locations.addAll(policies.locations());

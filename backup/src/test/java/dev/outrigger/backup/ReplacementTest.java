@@ -39,12 +39,13 @@ class ReplacementTest {
     private static final String AT_LOCATION = "?location=" + TEST_LOCATION;
     private static final String HELD =
             "stays: it is the last good backup from before its writer started with a new state directory,"
-                    + " and later backups may be empty. It stays until its tables are restored and backed up again, or until DELETE /replacement";
+                    + " and later backups may be empty. It stays until the tables of these older backups are restored from them and backed up again, or until DELETE /replacement";
 
     @TempDir
     Path directory;
 
     private TestNode node;
+    private volatile boolean mounted;
     private UnaryOperator<BackupsBuilder> settings = ReplacementTest::keepOne;
 
     private static BackupsBuilder keepOne(BackupsBuilder builder) {
@@ -215,6 +216,67 @@ class ReplacementTest {
         assertThat(node.restart().get("/replacement")).contains("\"state\":null");
         assertThat(ids()).containsExactly("new");
         assertThat(node.delete("/replacement")).as("again").isEqualTo("204 ");
+    }
+
+    @Test
+    void theBackupOfAnotherWriterEndsTheNoteButReleasesNoHold() throws Exception {
+        settings = builder -> keepOne(builder).writer("node-2");
+        node.restart();
+        backUp("other");
+        settings = ReplacementTest::keepOne;
+        loseTheDisk();
+        awaitNote("If this node replaces node-2, restore its backup other (");
+        restore("other", "");
+        assertThat(note()).isEmpty();
+        backUp("new-1", "new-2");
+        assertThat(ids()).containsExactly("new-2", "other", "real");
+
+        restore("real", "");
+        backUp("new-3");
+        assertThat(ids()).containsExactly("new-3", "other");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void backupsThatAppearBeforeTheFirstOwnOneAreFound(boolean restart) throws Exception {
+        MemoryStore unmounted = new MemoryStore();
+        settings =
+                builder -> keepOne(builder).opener(location -> mounted ? node.store(location.toString()) : unmounted);
+        loseTheDisk();
+        awaitNothingFound();
+        mounted = true;
+        if (restart) {
+            node.restart();
+            awaitNote("restore its backup real (");
+        }
+        backUp("empty-1", "empty-2");
+        assertThat(ids()).containsExactly("empty-2", "real");
+        awaitNote("restore its backup real (");
+    }
+
+    @Test
+    void afterManyLossesANewWriterStillNamesTheRealBackupFirst() throws Exception {
+        for (int loss = 1; loss <= 6; loss++) {
+            loseTheDisk();
+            backUp("empty-" + loss);
+        }
+        settings = builder -> keepOne(builder).writer("node-2");
+        loseTheDisk();
+        awaitNote("If this node replaces node-1, restore its backup real (");
+        assertThat(note()).contains(" or empty-6 (");
+    }
+
+    @Test
+    void aTableThatOnlyABackupByHandHasDoesNotKeepTheHold() throws Exception {
+        node.tables.put("dropped", Map.of("0/data/d", "delta"));
+        awaitResponse(node.send(Method.POST, "/backup", backupRequest("by-hand")));
+        node.tables.remove(new TableName("dropped"));
+        backUp("real-2");
+        loseTheDisk();
+        backUp("empty");
+        restore("real-2", "");
+        backUp("real-3");
+        assertThat(ids()).containsExactly("real-3", "by-hand");
     }
 
     @Test

@@ -73,7 +73,11 @@ public final class BackupOverview {
      * @param nextBackup when the next scheduled backup is due on this node
      * @param restoredAt when the last restore has completed that was requested from this node
      */
-    public record Node(WriterName writer, Optional<Instant> nextBackup, Optional<Instant> restoredAt, Optional<ReplacementNote> note) {}
+    public record Node(
+            WriterName writer,
+            Optional<Instant> nextBackup,
+            Optional<Instant> restoredAt,
+            Optional<ReplacementNote> note) {}
 
     /** A backup, and the restores that use it. */
     record Found(BackupEntry entry, List<BackupMarker> restores) {}
@@ -85,11 +89,7 @@ public final class BackupOverview {
      * @param truncated whether there are more
      * @param locations why the backups at a location could not be listed now; empty if they were
      */
-    record Result(
-            List<Found> backups,
-            boolean truncated,
-            TreeMap<String, Optional<String>> locations,
-            Node node) {}
+    record Result(List<Found> backups, boolean truncated, TreeMap<String, Optional<String>> locations, Node node) {}
 
     private record Query(Location location, int limit) {}
 

@@ -55,7 +55,7 @@ final class CatalogJson {
                                     .field("error", location.getValue().orElse(null)))
                     .field("next_backup_at", result.node().nextBackup().orElse(null))
                     .field("writer", result.node().writer().value())
-.field("restored_at", result.node().restoredAt().orElse(null));
+                    .field("restored_at", result.node().restoredAt().orElse(null));
             result.node().note().ifPresent(note -> json.object("replacement", note::write));
             writeFailure(json, failure);
         });

@@ -115,7 +115,7 @@ public final class CatalogRoutes {
                             .optional("next_backup_at", JsonSchema.time().nullable())
                             .optional("writer", JsonSchema.string())
                             .optional("restored_at", JsonSchema.time().nullable())
-.optional("replacement", ReplacementRoutes.NOTE)
+                            .optional("replacement", ReplacementRoutes.NOTE)
                             .optional("latest_failure", JsonSchema.string())
                             .optional("latest_failure_at", JsonSchema.time())
                             .optional("latest_failure_location", JsonSchema.string()));

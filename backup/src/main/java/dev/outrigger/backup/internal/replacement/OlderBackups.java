@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,23 +47,27 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete)
                             : backup.tables().size())
             .thenComparing(BETTER);
 
+    /** Reads the holds of a writer. */
+    @FunctionalInterface
+    interface HoldReader {
+
+        NavigableSet<Long> holds(WriterName writer) throws IOException;
+    }
+
     /** The backups of which only the best is named. */
     private record Series(Optional<WriterName> writer, Optional<Long> hold) {}
 
-    /**
-     * Reads all pages of the list, and keeps at most two backups of each writer.
-     *
-     * @param holds of the own writer
-     */
+    /** Reads all pages of the list, and keeps at most two backups of each writer and hold. */
     static OlderBackups find(
             ReplacementSearch.Catalog catalog,
             Location location,
             BackupContext context,
             Instant since,
-            NavigableSet<Long> holds)
+            HoldReader reader)
             throws IOException, RejectedRequestException {
         Map<Series, BackupEntry> best = new HashMap<>();
         Map<Series, BackupEntry> widest = new HashMap<>();
+        Map<WriterName, NavigableSet<Long>> holds = new HashMap<>();
         Set<Series> older = new HashSet<>();
         int unreadable = 0;
         boolean complete = true;
@@ -75,17 +80,20 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete)
                 if (!isRestorable(backup, context)) {
                     continue;
                 }
-                Optional<BackupOrigin> own =
-                        backup.origin().filter(origin -> origin.writer().equals(context.writer()));
-                Series series =
-                        new Series(ReplacementNote.writer(backup), own.map(origin -> holds.ceiling(origin.sequence())));
+                Optional<WriterName> writer = ReplacementNote.writer(backup);
+                if (writer.isPresent() && !holds.containsKey(writer.get())) {
+                    holds.put(writer.get(), reader.holds(writer.get()));
+                }
+                NavigableSet<Long> held = writer.map(holds::get).orElse(Collections.emptyNavigableSet());
+                Series series = new Series(writer, backup.origin().map(origin -> held.ceiling(origin.sequence())));
+                boolean isOwn = writer.equals(Optional.of(context.writer()));
+                boolean isEarlier = ReplacementNote.time(backup).isBefore(since);
                 // Where the location cannot be written, the own backups have no hold.
-                boolean isOlder = series.hold().isPresent()
-                        || (ReplacementNote.time(backup).isBefore(since) && (own.isEmpty() || holds.isEmpty()));
+                boolean isOlder = isOwn && !held.isEmpty() ? series.hold().isPresent() : isEarlier;
                 if (isOlder) {
                     older.add(series);
                 }
-                if (isOlder || own.isEmpty()) {
+                if (isOlder || !isOwn) {
                     best.merge(series, backup, BinaryOperator.maxBy(BETTER));
                     widest.merge(series, backup, BinaryOperator.maxBy(WIDER));
                 }

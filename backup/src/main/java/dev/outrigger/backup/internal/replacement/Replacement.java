@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.retention.Holds;
+import dev.outrigger.backup.internal.retention.WriterBackup;
 import dev.outrigger.backup.internal.retention.WriterBackups;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -25,6 +26,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -92,22 +94,23 @@ public final class Replacement {
         }
     }
 
-    /** Returns the sequence numbers of the holds at a location that have not expired. */
-    NavigableSet<Long> activeHolds(BackupRepository repository) throws IOException {
-        Holds holds = Holds.read(repository, writer);
+    /** Returns the sequence numbers of the holds of any writer that have not expired. */
+    NavigableSet<Long> activeHolds(BackupRepository repository, WriterName of) throws IOException {
+        Holds holds = Holds.read(repository, of);
+        if (!holds.mayHaveExpired()) {
+            return holds.sequences();
+        }
         try {
-            return holds.mayHaveExpired()
-                    ? new WriterBackups(context, repository, writer)
-                            .read().stream()
-                                    .flatMap(backup -> backup.hold().stream())
-                                    .collect(Collectors.toCollection(TreeSet::new))
-                    : holds.sequences();
+            List<WriterBackup> backups = new WriterBackups(context, repository, of).read();
+            return backups.stream()
+                    .flatMap(backup -> backup.hold().stream())
+                    .collect(Collectors.toCollection(TreeSet::new));
         } catch (BadManifestException e) {
             return holds.sequences();
         }
     }
 
-    /** Places the hold at a location, once. */
+    /** Places the hold at a location, unless that is done. */
     void hold(BackupRepository repository) throws IOException {
         Location location = repository.location();
         if (needsHold(location).isEmpty()) {
@@ -115,28 +118,29 @@ public final class Replacement {
         }
         List<IndexEntry> entries = repository.index().entries(writer);
         if (!entries.isEmpty()) {
-            // After the index was read: if nobody has placed the hold by now, none of these entries is that of a new
-            // backup.
+            // After the index was read, so that it has no new backup unless somebody has placed the hold by now.
             askMembers();
             Optional<ReplacementState> state = needsHold(location);
             Optional<IndexEntry> last =
                     state.isPresent() ? lastOlder(entries, state.get(), repository) : Optional.empty();
             if (last.isPresent()) {
                 Holds.add(repository, writer, last.get().sequence());
+                searched(location, false);
             }
         }
         file.update(state -> state.withHeld(location));
     }
 
     private Optional<ReplacementState> needsHold(Location location) {
-        return state().filter(state -> !state.held().contains(location));
+        return state().filter(state -> !state.held().contains(location) || state.mayFill(location));
     }
 
-    /** A location that is added later can have copies of this node's own backups. Only their times tell them from older ones. */
+    /** A location that is added or filled later can have this node's own backups too. Only their times tell them from older ones. */
     private static Optional<IndexEntry> lastOlder(
             List<IndexEntry> entries, ReplacementState state, BackupRepository repository) throws IOException {
         for (int i = entries.size() - 1; i >= 0; i--) {
-            if (!state.backedUp() || mayBeOlder(entries.get(i).id(), state.since(), repository)) {
+            if ((!state.backedUp() && !state.mayFill(repository.location()))
+                    || mayBeOlder(entries.get(i).id(), state.since(), repository)) {
                 return Optional.of(entries.get(i));
             }
         }
@@ -169,17 +173,18 @@ public final class Replacement {
         return !answers.unknown();
     }
 
-    /** Records that a location has no older backup. */
-    void clear(Location location) throws IOException {
-        file.update(state -> state.withClear(location));
+    /** Records whether a location has no older backup. */
+    void searched(Location location, boolean isClear) throws IOException {
+        file.update(state -> state.withClear(location, isClear));
     }
 
     /** Called when a restore has brought back tables. If the location fails, a later {@link #endIfRestored} ends the note. */
     public void restored(String location, BackupId backup, List<TableName> tables) {
         try {
-            file.update(state -> state.withRestored(
-                    new ReplacementState.Restored(Location.parse(location), backup, Set.copyOf(tables))));
-            endIfRestored();
+            ReplacementState.Restored restored =
+                    new ReplacementState.Restored(Location.parse(location), backup, Set.copyOf(tables));
+            file.update(state -> state.withRestored(restored));
+            settle(state().flatMap(ReplacementState::restored).orElse(restored));
         } catch (IOException | RejectedRequestException e) {
             LOG.warn(
                     "Backup {} is restored, but older backups may keep their hold. DELETE /replacement releases it",
@@ -188,23 +193,25 @@ public final class Replacement {
         }
     }
 
-    /**
-     * Ends the note if all tables of an older backup are back. Neither a look at one table nor the restore of a new, empty backup must release
-     * the backup that has the data.
-     */
+    /** Repeats what {@link #restored} has not finished. */
     void endIfRestored() throws IOException, RejectedRequestException {
-        Optional<ReplacementState> state = state();
-        Optional<ReplacementState.Restored> last = state.flatMap(ReplacementState::restored);
-        if (last.isEmpty()) {
-            return;
+        Optional<ReplacementState.Restored> restored = state().flatMap(ReplacementState::restored);
+        if (restored.isPresent()) {
+            settle(restored.get());
         }
-        ReplacementState.Restored restored = last.get();
+    }
+
+    /**
+     * Ends the note if all tables of an older backup are back. Only the restore of a held backup lets a hold expire: neither a look at one table,
+     * nor an empty backup, nor one of another writer must release the backup that has the data.
+     */
+    private void settle(ReplacementState.Restored restored) throws IOException, RejectedRequestException {
+        Optional<Instant> since = state().map(ReplacementState::since);
+        boolean isHeld;
         try (BackupRepository repository = repositories.open(restored.location())) {
-            Optional<Manifest> backup = repository
-                    .manifests()
-                    .backup(restored.backup())
-                    .filter(found -> found.completedTables().stream()
-                            .allMatch(table -> restored.tables().contains(table.name())));
+            NavigableSet<Long> holds = Holds.read(repository, writer).sequences();
+            Optional<Manifest> backup =
+                    since.isEmpty() && holds.isEmpty() ? Optional.empty() : wholeBackup(restored, repository);
             if (backup.isEmpty()) {
                 return;
             }
@@ -212,33 +219,54 @@ public final class Replacement {
                     .origin()
                     .filter(origin -> origin.writer().equals(writer))
                     .map(BackupOrigin::sequence);
-            if (own.isPresent()
-                    && Holds.read(repository, writer).sequences().ceiling(own.get()) == null
-                    && !backup.get().timestamp().isBefore(state.orElseThrow().since())) {
+            Optional<Long> hold = own.map(holds::ceiling);
+            isHeld = hold.isPresent();
+            if (isHeld) {
+                // An earlier hold stays: after two losses, the restored backup may be an empty one from between them.
+                recordRestore(repository, all -> hold.get(), restored.tables());
+            } else if (own.isPresent()
+                    && since.filter(backup.get().timestamp()::isBefore).isEmpty()) {
                 return;
             }
-            // An earlier hold stays: after two losses, the restored backup may be an empty one from between them.
-            recordRestore(repository, own.orElse(0L), restored.tables());
-        } catch (BadManifestException e) {
-            LOG.debug("The manifest of the restored backup {} cannot be read any more", restored.backup(), e);
-            return;
         }
         file.end();
-        atEach(
-                locations.stream()
-                        .filter(other -> !other.equals(restored.location()))
-                        .toList(),
-                repository -> recordRestore(repository, 0, restored.tables()));
+        if (isHeld) {
+            atEach(
+                    locations.stream()
+                            .filter(other -> !other.equals(restored.location()))
+                            .toList(),
+                    repository -> recordRestore(repository, NavigableSet::last, restored.tables()));
+        }
+    }
+
+    /** Returns the backup if all its tables were restored. */
+    private static Optional<Manifest> wholeBackup(ReplacementState.Restored restored, BackupRepository repository)
+            throws IOException {
+        try {
+            return repository
+                    .manifests()
+                    .backup(restored.backup())
+                    .filter(found -> found.completedTables().stream()
+                            .allMatch(table -> restored.tables().contains(table.name())));
+        } catch (BadManifestException e) {
+            LOG.debug("The manifest of the restored backup {} cannot be read any more", restored.backup(), e);
+            return Optional.empty();
+        }
     }
 
     /** Lets the holds from a sequence number on expire with the next backup of their tables. */
-    private void recordRestore(BackupRepository repository, long from, Set<TableName> restored) throws IOException {
+    private void recordRestore(
+            BackupRepository repository, ToLongFunction<NavigableSet<Long>> from, Set<TableName> restored)
+            throws IOException {
         Holds holds = Holds.read(repository, writer);
         if (holds.sequences().isEmpty()) {
             return;
         }
         try {
-            holds.restored(from, restored, new WriterBackups(context, repository, writer).read());
+            holds.restored(
+                    from.applyAsLong(holds.sequences()),
+                    restored,
+                    new WriterBackups(context, repository, writer).read());
         } catch (BadManifestException e) {
             LOG.debug("The holds at {} stay, since a manifest cannot be read", repository.location(), e);
         }

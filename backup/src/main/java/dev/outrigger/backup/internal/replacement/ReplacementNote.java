@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tells an operator which backups a replacement may need. Immutable.
@@ -38,10 +39,15 @@ public record ReplacementNote(Instant since, List<BackupEntry> backups, long mor
                         !writer(backup).equals(Optional.of(own)) && time(backup).isAfter(since));
         List<BackupEntry> all =
                 found.stream().flatMap(location -> location.backups().stream()).toList();
-        List<BackupEntry> shown = all.stream()
-                .sorted(likely.thenComparing(ReplacementNote::time, Comparator.reverseOrder()))
+        Comparator<BackupEntry> largestFirst =
+                likely.thenComparingLong(backup -> -backup.sizeBytes().orElse(0));
+        // The newest, but they must not hide the largest.
+        List<BackupEntry> shown = Stream.concat(
+                        all.stream().min(largestFirst).stream(),
+                        all.stream().sorted(likely.thenComparing(ReplacementNote::time, Comparator.reverseOrder())))
+                .distinct()
                 .limit(MAX_BACKUPS)
-                .sorted(likely.thenComparingLong(backup -> -backup.sizeBytes().orElse(0)))
+                .sorted(largestFirst)
                 .toList();
         int unreadable = found.stream().mapToInt(OlderBackups::unreadable).sum();
         long more = writers(all) - writers(shown);

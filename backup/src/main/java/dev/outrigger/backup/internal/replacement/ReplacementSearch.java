@@ -11,7 +11,6 @@ import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -141,9 +140,11 @@ public final class ReplacementSearch {
             this.onlyRead = onlyRead;
         }
 
-        /** Returns empty if there is nothing to search for. */
+        /** Returns empty if there is nothing to search for. A location that may fill is searched once in each process. */
         private Optional<ReplacementState> state() {
-            return replacement.state().filter(state -> !state.clear().contains(location));
+            return replacement
+                    .state()
+                    .filter(state -> !state.clear().contains(location) || (found.isEmpty() && state.mayFill(location)));
         }
 
         @Override
@@ -165,20 +166,22 @@ public final class ReplacementSearch {
 
         private void list() throws IOException, RejectedRequestException {
             replacement.endIfRestored();
-            NavigableSet<Long> holds;
             try (BackupRepository repository = repositories.open(location)) {
                 tryToHold(repository);
-                holds = replacement.activeHolds(repository);
-            }
-            Optional<ReplacementState> state = state();
-            if (state.isEmpty()) {
-                return;
-            }
-            OlderBackups older =
-                    OlderBackups.find(catalog, location, context, state.get().since(), holds);
-            found = Optional.of(older);
-            if (older.isNone() && (onlyRead || state.get().held().contains(location))) {
-                replacement.clear(location);
+                Optional<ReplacementState> state = state();
+                if (state.isEmpty()) {
+                    return;
+                }
+                OlderBackups older = OlderBackups.find(
+                        catalog,
+                        location,
+                        context,
+                        state.get().since(),
+                        writer -> replacement.activeHolds(repository, writer));
+                found = Optional.of(older);
+                replacement.searched(
+                        location,
+                        older.isNone() && (onlyRead || state.get().held().contains(location)));
             }
             note().filter(any -> !logged.getAndSet(true)).ifPresent(note -> LOG.info("{}", note.message()));
         }

@@ -9,6 +9,7 @@ import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,8 +58,16 @@ public record ReplacementState(
         return new ReplacementState(since, backedUp, union(held, Set.of(location)), clear, restored);
     }
 
-    ReplacementState withClear(Location location) {
-        return new ReplacementState(since, backedUp, held, union(clear, Set.of(location)), restored);
+    ReplacementState withClear(Location location, boolean isClear) {
+        Set<Location> changed = new HashSet<>(clear);
+        changed.remove(location);
+        return new ReplacementState(
+                since, backedUp, held, isClear ? union(clear, Set.of(location)) : changed, restored);
+    }
+
+    /** Tells whether a location was empty, but may be mounted or filled before the first backup. */
+    boolean mayFill(Location location) {
+        return !backedUp && clear.contains(location);
     }
 
     ReplacementState withRestored(Restored more) {
@@ -76,7 +85,7 @@ public record ReplacementState(
                 since.isBefore(other.since) ? since : other.since,
                 backedUp || other.backedUp,
                 union(held, other.held),
-                union(clear, other.clear),
+                other.backedUp ? union(clear, other.clear) : clear,
                 restored.map(own -> other.restored.map(own::plus).orElse(own)));
     }
 

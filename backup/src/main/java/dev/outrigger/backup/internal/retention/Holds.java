@@ -78,11 +78,12 @@ public final class Holds {
         return !copied.isEmpty() && isCovered(hold, backups, copied);
     }
 
+    /** Backups without a rule do not count, since no rule deletes them. */
     private boolean isCovered(HoldName hold, List<WriterBackup> backups, Set<TableName> tables) {
         long before = Optional.ofNullable(sequences().lower(hold.sequence())).orElse(0L);
         return backups.stream()
                 .filter(backup -> backup.sequence() > before && backup.sequence() <= hold.sequence())
-                .allMatch(backup -> tables.containsAll(backup.tables()));
+                .allMatch(backup -> backup.rule().isEmpty() || tables.containsAll(backup.tables()));
     }
 
     void removeExpired(List<WriterBackup> backups) throws IOException {

@@ -65,7 +65,7 @@ public final class Retention {
                     held.containsKey(backup.id())
                             ? new Keep(
                                     held.get(backup.id())
-                                            + ". It stays until its tables are restored and backed up again, or until DELETE /replacement")
+                                            + ". It stays until the tables of these older backups are restored from them and backed up again, or until DELETE /replacement")
                             : decide(own.get(), newerGood, lastCopy));
             newerGood += backup.isDamaged() ? 0 : 1;
         }

@@ -128,10 +128,10 @@ class ArchitectureTest {
             library: backup netty
             log: accesslog backup backup.directory backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
                 backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.schedule backup.internal.state backup.internal.task \
-                backup.internal.verify backup.store.s3 cluster.internal concurrent file.internal health.internal metrics metrics.internal \
-                netty netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster ops.health ops.scrape \
-                secrets settings
+                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.schedule backup.internal.state \
+                backup.internal.task backup.internal.verify backup.store.s3 cluster.internal concurrent file.internal health.internal \
+                metrics metrics.internal netty netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster \
+                ops.health ops.scrape secrets settings
             metrics: backup backup.internal.metrics backup.internal.schedule metrics.internal netty ops ops.admin ops.cluster ops.health \
                 ops.scrape
             metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape
