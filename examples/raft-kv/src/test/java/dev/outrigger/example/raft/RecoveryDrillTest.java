@@ -44,9 +44,10 @@ class RecoveryDrillTest {
                         .endsWith("\"status\":\"completed\"}");
                 replaceMember(drill, lost);
                 assertThat(content(lost.resp("n4"))).isEqualTo(data);
-                // The search of the new member has ended, and has not led to a note.
+                // The new member has learned from the others that no backup is older than the cluster.
+                String clear = "\"clear\":[\"" + LOCATION + "\"]";
                 await().until(() ->
-                        Http.get(lost.ops("n4"), "/api/v1/replacement").body().contains("\"state\":null"));
+                        Http.get(lost.ops("n4"), "/api/v1/replacement").body().contains(clear));
                 assertThat(overview(lost, "n4")).doesNotContain("replaces");
             }
             drill.guide().run("rm -r lost");
