@@ -89,7 +89,7 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete)
                 boolean isOwn = writer.equals(Optional.of(context.writer()));
                 boolean isEarlier = ReplacementNote.time(backup).isBefore(since);
                 // Where the location cannot be written, the own backups have no hold.
-                boolean isOlder = isOwn && !held.isEmpty() ? series.hold().isPresent() : isEarlier;
+                boolean isOlder = (isOwn && !held.isEmpty()) ? series.hold().isPresent() : isEarlier;
                 if (isOlder) {
                     older.add(series);
                 }
