@@ -35,7 +35,7 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @property {boolean} truncated
  * @property {{ location: string, error: string | null }[]} locations
  * @property {string} writer that of this node
- * @property {{ message: string, since: string, backups: (Reference & { timestamp: string })[] }} [replacement]
+ * @property {{ message: string, since: string, backups: (Reference & { timestamp: string, size_bytes: number })[] }} [replacement]
  * @property {string | null} next_backup_at
  * @property {string | null} restored_at
  * @property {string} [latest_failure]
@@ -92,6 +92,14 @@ export const isAfterLoss = (backup, catalog) =>
     && !isNamedByNote(backup, catalog);
 
 /**
+ * Tells whether this node has made a backup before its last restore. The note ends with a restore, but the backups of a new node are still empty.
+ *
+ * @type {(backup: Backup, catalog?: Catalog) => boolean}
+ */
+export const isBeforeRestore = (backup, catalog) =>
+    isOwn(backup, catalog) && Date.parse(backup.timestamp ?? '') < Date.parse(catalog?.restored_at ?? '');
+
+/**
  * Returns when a rehearsal has restored the backup. The API counts reading it as a proof too, and the page does not.
  *
  * @type {(backup: Backup) => string | null | undefined}
@@ -104,7 +112,8 @@ const mark = (tone, text) => h('span', { class: `mark ${tone}` }, text);
 /** @type {(backup: Backup, catalog?: Catalog) => Element | false} */
 export const advice = (backup, catalog) =>
     (isNamedByNote(backup, catalog) && mark('advice', 'named in the note'))
-    || (isAfterLoss(backup, catalog) && mark('warn', 'may lack the older data'));
+    || (isAfterLoss(backup, catalog) && mark('warn', 'may lack the older data'))
+    || (isBeforeRestore(backup, catalog) && mark('unknown', 'before the last restore'));
 
 /** @type {(backup: Backup, state: State) => (Element | string | undefined)[]} */
 export function writer(backup, { backups: catalog, status }) {
@@ -121,7 +130,7 @@ export function condition({ status }) {
     return h('span', { class: `word ${tone}` }, text);
 }
 
-/** @type {(backup: Backup) => string} */
+/** @type {(backup: { size_bytes?: number | null }) => string} */
 export const size = backup => (backup.size_bytes == null ? 'an unknown number of bytes' : bytes(backup.size_bytes));
 
 /** @type {(backup: Backup) => string} */

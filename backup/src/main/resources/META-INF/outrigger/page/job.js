@@ -165,6 +165,8 @@ export function render(state) {
             Parts: job.parts && parts(job),
         }),
         !ended && progress(job.progress),
+        job.type === 'restore' && job.state === 'completed'
+            && h('p', { class: 'next' }, 'Back up again: the last backup of this node may lack the restored data.'),
         h('p', { class: 'bar' },
             !ended && status?.may_write && h('button', { onclick: () => send('POST', `${ADMIN}jobs/${job.id}/cancel`) }, 'Cancel the job'),
             job.state === 'failed' && status?.may_write && h('button', { onclick: () => send('POST', `${ADMIN}jobs/${job.id}/retry`) }, 'Try again'),

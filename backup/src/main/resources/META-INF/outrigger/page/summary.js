@@ -1,7 +1,7 @@
 // What the overview says about backups: the note of a node that may replace another one, and the last good and the last proven backup.
 
 import { ADMIN, readAgain, send } from './api.js';
-import { address, isOwn, link, may, provenAt, size } from './catalog.js';
+import { address, isBeforeRestore, isOwn, link, may, provenAt, size } from './catalog.js';
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { ago, dateTime, until } from './text.js';
@@ -23,7 +23,7 @@ export function note(state) {
         h('h2', { id: 'replacement-title' }, 'Note: this node is new, and there are older backups'),
         h('p', {}, replacement.message),
         h('ul', {}, replacement.backups.map(backup =>
-            h('li', { class: 'next' }, link(backup), h('span', { class: 'soft' }, ` of ${dateTime(backup.timestamp)}`)))),
+            h('li', { class: 'next' }, link(backup), h('span', { class: 'soft' }, ` ${size(backup)}, of ${dateTime(backup.timestamp)}`)))),
         may(state, 'DELETE', 'replacement') && h('p', {}, h('button', { class: 'link', onclick: dismiss }, 'Dismiss the note…')));
 }
 
@@ -57,13 +57,6 @@ export const facts = ({ backups: catalog }) =>
  */
 const doubt = ({ locations, truncated, backups }) =>
     (locations.some(location => location.error) && 'Not known') || (truncated && `None of the newest ${backups.length}`);
-
-/**
- * The note ends with a restore, but the backups that a new node has made until then are still empty.
- *
- * @type {(backup: Backup, catalog: Catalog) => boolean}
- */
-const isBeforeRestore = (backup, { restored_at: restored }) => Date.parse(backup.timestamp ?? '') < Date.parse(restored ?? '');
 
 /** @type {(backup: Backup, catalog: Catalog) => string} */
 const made = (backup, catalog) => `made ${ago(backup.timestamp)}${isBeforeRestore(backup, catalog) ? ', before the last restore' : ''}`;

@@ -197,11 +197,13 @@ class ReplacementTest {
 
     @Test
     void theRestoreOfABackupOfOneTableDoesNotReleaseTheOthers() throws Exception {
+        node.clock.advance(Duration.ofSeconds(1));
         awaitResponse(node.send(Method.POST, "/backup", backupRequest("users", "\"table_names\":[\"users\"]")));
         loseTheDisk();
         awaitNote("restore its backup real (");
-        assertThat(note()).contains(") or users (", "1 table,");
+        assertThat(note()).contains(") and then users (", "1 table,");
         restore("users", "");
+        assertThat(note()).contains("restore its backup real (");
         backUp("half-1", "half-2");
         assertThat(ids()).containsExactlyInAnyOrder("half-2", "users", "real");
     }

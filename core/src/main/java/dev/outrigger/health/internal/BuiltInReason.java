@@ -156,28 +156,28 @@ public enum BuiltInReason {
 
     QUORUM_LOSS(
             "quorum_loss",
-            "Without this node, the shards in the list have no majority: no writes, and no new leader.",
+            "Without this node, some shards have no majority: no writes, and no new leader.",
             "which other members are down or behind, in /cluster/members.",
             "Do not stop this node. First start the other members that hold these shards.",
             "enough other voters of these shards run."),
 
     OFFLINE(
             "offline",
-            "The shards in the list have no other replica in sync. Without this node, they are unavailable or lose writes.",
+            "Some shards have no other replica in sync. Without this node, they are unavailable or lose writes.",
             "recovered_percent in /cluster/restart-safety of the other nodes.",
             "Do not stop this node. Wait until another replica of these shards is in sync.",
             "another replica of each of these shards is in sync."),
 
     BELOW_MIN_IN_SYNC(
             "below_min_in_sync",
-            "Without this node, the shards in the list have fewer replicas in sync than they need, and refuse writes.",
+            "Without this node, some shards have fewer replicas in sync than they need, and refuse writes.",
             "recovered_percent in /cluster/restart-safety of the other nodes.",
             "Do not stop this node. Wait until more replicas of these shards are in sync.",
             "enough other replicas of these shards are in sync."),
 
     SINGLE_REPLICA(
             "single_replica",
-            "The shards in the list exist on this node only. They are not available while it is down.",
+            "Some shards exist on this node only. They are not available while it is down.",
             "the ids in single_replica, and shard_names, in /cluster/restart-safety.",
             "Stop this node only when nobody needs these shards, or add replicas first. Waiting does not help.",
             "these shards have a replica on another node."),

@@ -7,8 +7,11 @@ import dev.outrigger.backup.internal.catalog.EntryStatus;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.time.Instant;
@@ -22,6 +25,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -120,5 +124,16 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete)
     /** Tells whether there certainly are none. */
     boolean isNone() {
         return complete && backups.isEmpty() && unreadable == 0;
+    }
+
+    /** Tells whether a backup was made by hand, and lacks a table that one of these backups of its writer has. */
+    boolean hasMoreTablesThan(Manifest backup) {
+        Set<TableName> tables =
+                backup.completedTables().stream().map(ManifestTable::name).collect(Collectors.toSet());
+        return backup.origin().flatMap(BackupOrigin::rule).isEmpty()
+                && backups.stream()
+                        .filter(named -> ReplacementNote.writer(named)
+                                .equals(backup.origin().map(BackupOrigin::writer)))
+                        .anyMatch(named -> !tables.containsAll(named.tables()));
     }
 }

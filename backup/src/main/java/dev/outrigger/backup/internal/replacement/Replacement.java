@@ -22,10 +22,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -50,6 +52,7 @@ public final class Replacement {
     private final Set<Location> locations;
     private final Repositories repositories;
     private final OtherMembers members;
+    private final Map<Location, OlderBackups> found = new ConcurrentHashMap<>();
 
     /** @param locations the roots, and those of the policies */
     public Replacement(
@@ -173,6 +176,15 @@ public final class Replacement {
         return !answers.unknown();
     }
 
+    /** Returns what the last search of this process has found at a location. */
+    Optional<OlderBackups> found(Location location) {
+        return Optional.ofNullable(found.get(location));
+    }
+
+    void found(Location location, OlderBackups older) {
+        found.put(location, older);
+    }
+
     /** Records whether a location has no older backup. */
     void searched(Location location, boolean isClear) throws IOException {
         file.update(state -> state.withClear(location, isClear));
@@ -212,7 +224,11 @@ public final class Replacement {
             NavigableSet<Long> holds = Holds.read(repository, writer).sequences();
             Optional<Manifest> backup =
                     since.isEmpty() && holds.isEmpty() ? Optional.empty() : wholeBackup(restored, repository);
-            if (backup.isEmpty()) {
+            if (backup.isEmpty()
+                    || (since.isPresent()
+                            && found(restored.location())
+                                    .filter(older -> older.hasMoreTablesThan(backup.get()))
+                                    .isPresent())) {
                 return;
             }
             Optional<Long> own = backup.get()

@@ -76,8 +76,11 @@ public record ReplacementNote(Instant since, List<BackupEntry> backups, long mor
                         backup -> writer(backup).map(WriterName::value).orElse("a node of the first release"),
                         LinkedHashMap::new,
                         Collectors.toList()));
-        byWriter.forEach((writer, own) -> text.add("If this node replaces " + writer + ", restore its backup "
-                + own.stream().map(ReplacementNote::describe).collect(Collectors.joining(" or ")) + "."));
+        byWriter.forEach((writer, own) ->
+                text.add("If this node replaces " + writer + ", restore its backup " + describe(own) + "."));
+        if (backups.size() > 1) {
+            text.add("Compare their sizes: the backups of an earlier replacement may be empty.");
+        }
         if (moreWriters > 0) {
             text.add("The list of backups has those of more writers: " + moreWriters + ".");
         }
@@ -88,6 +91,21 @@ public record ReplacementNote(Instant since, List<BackupEntry> backups, long mor
         return text.add("This node has started with a new state directory at " + seconds(since)
                         + ", so its own backups since then may be empty.")
                 .toString();
+    }
+
+    /** A newer backup of only some tables is no alternative, but comes on top. */
+    private static String describe(List<BackupEntry> ofWriter) {
+        List<BackupEntry> widestFirst = ofWriter.stream()
+                .sorted(Comparator.comparingInt(backup -> -backup.tables().size()))
+                .toList();
+        BackupEntry first = widestFirst.get(0);
+        StringBuilder text = new StringBuilder(describe(first));
+        for (BackupEntry next : widestFirst.subList(1, widestFirst.size())) {
+            boolean comesOnTop =
+                    next.tables().size() < first.tables().size() && time(next).isAfter(time(first));
+            text.append(comesOnTop ? " and then " : " or ").append(describe(next));
+        }
+        return text.toString();
     }
 
     private static String describe(BackupEntry backup) {

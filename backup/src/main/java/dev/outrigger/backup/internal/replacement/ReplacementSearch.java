@@ -81,7 +81,7 @@ public final class ReplacementSearch {
                         context.writer(),
                         searches.stream()
                                 .filter(search -> !state.clear().contains(search.location))
-                                .flatMap(search -> search.found.stream())
+                                .flatMap(search -> replacement.found(search.location).stream())
                                 .toList()));
     }
 
@@ -130,7 +130,6 @@ public final class ReplacementSearch {
         /** Guarded by the enclosing object. */
         private Optional<Thread> thread = Optional.empty();
 
-        private volatile Optional<OlderBackups> found = Optional.empty();
         private volatile long nextRun = now();
         private long nextListing = nextRun;
         private long backoff = POLL.toNanos();
@@ -144,7 +143,8 @@ public final class ReplacementSearch {
         private Optional<ReplacementState> state() {
             return replacement
                     .state()
-                    .filter(state -> !state.clear().contains(location) || (found.isEmpty() && state.mayFill(location)));
+                    .filter(state -> !state.clear().contains(location)
+                            || (replacement.found(location).isEmpty() && state.mayFill(location)));
         }
 
         @Override
@@ -165,7 +165,6 @@ public final class ReplacementSearch {
         }
 
         private void list() throws IOException, RejectedRequestException {
-            replacement.endIfRestored();
             try (BackupRepository repository = repositories.open(location)) {
                 tryToHold(repository);
                 Optional<ReplacementState> state = state();
@@ -178,11 +177,12 @@ public final class ReplacementSearch {
                         context,
                         state.get().since(),
                         writer -> replacement.activeHolds(repository, writer));
-                found = Optional.of(older);
+                replacement.found(location, older);
                 replacement.searched(
                         location,
                         older.isNone() && (onlyRead || state.get().held().contains(location)));
             }
+            replacement.endIfRestored();
             note().filter(any -> !logged.getAndSet(true)).ifPresent(note -> LOG.info("{}", note.message()));
         }
 

@@ -98,6 +98,8 @@ class ReplacementPageTest {
         browser.await(() -> browser.count("#facts a") == 2 && browser.count("#replacement") == 0);
         browser.await(() -> browser.text("#facts").contains("before the last restore"));
         browser.lookAt("replacement-restored");
+        browser.click("Backups");
+        browser.await(() -> browser.text("[data-backup='" + EMPTY + "']").contains("before the last restore"));
     }
 
     @Test

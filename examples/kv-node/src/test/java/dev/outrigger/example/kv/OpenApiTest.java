@@ -55,6 +55,7 @@ final class OpenApiTest {
             Map.entry("DELETE /api/v1/backups", 202),
             Map.entry(DELETION, 202),
             Map.entry(DELETION + "/restores/{restore}", 404),
+            Map.entry("DELETE /api/v1/replacement", 204),
             Map.entry("PUT /api/v1/dropped-tables/{table}", 409),
             Map.entry("DELETE /api/v1/dropped-tables/{table}", 404));
 

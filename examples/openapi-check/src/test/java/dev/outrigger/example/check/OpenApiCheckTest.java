@@ -193,6 +193,8 @@ final class OpenApiCheckTest {
         write(404, "PUT " + dropped, "/api/v1/dropped-tables/none" + query, "");
         write(400, "PUT " + dropped, "/api/v1/dropped-tables/lower", "");
         write(404, "DELETE " + dropped, "/api/v1/dropped-tables/lower" + query, "");
+        get(200, "/api/v1/replacement");
+        write(204, "DELETE /api/v1/replacement", "/api/v1/replacement", "");
 
         write(409, "DELETE /api/v1/backups/{id}", "/api/v1/backups/b1" + query, "");
         write(202, "DELETE /api/v1/backups/{id}", "/api/v1/backups/b1" + query + "&last=true", "");
