@@ -50,6 +50,7 @@
         <commons-compress.version>1.28.0</commons-compress.version>
         <awssdk.version>2.59.7</awssdk.version>
         <jackson.version>2.23.1</jackson.version>
+        <jagged.version>1.0.0</jagged.version>
         <jspecify.version>1.0.1</jspecify.version>
         <logback.version>1.6.8</logback.version>
         <jna.version>5.19.1</jna.version>
@@ -152,6 +153,12 @@
                 <groupId>com.github.luben</groupId>
                 <artifactId>zstd-jni</artifactId>
                 <version>${zstd-jni.version}</version>
+            </dependency>
+            <!-- The age format, so that standard tools open an encrypted backup; 4 jars and 133 KB. Later versions need Java 21. Optional. -->
+            <dependency>
+                <groupId>com.exceptionfactory.jagged</groupId>
+                <artifactId>jagged-x25519</artifactId>
+                <version>${jagged.version}</version>
             </dependency>
             <!-- A call to syncfs(2), which Java has no equal of. Optional: where a host carries it anyway, restores of many small files use it. -->
             <dependency>
