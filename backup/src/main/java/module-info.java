@@ -13,6 +13,9 @@ module dev.outrigger.backup {
     requires com.github.luben.zstd_jni;
     requires java.xml;
     requires jdk.net; // for the HTTP client of the AWS SDK, which has no descriptor to say so
+    requires static com.exceptionfactory.jagged;
+    requires static com.exceptionfactory.jagged.framework;
+    requires static com.exceptionfactory.jagged.x25519;
     requires static com.sun.jna;
     requires org.apache.commons.compress;
     requires static software.amazon.awssdk.auth;

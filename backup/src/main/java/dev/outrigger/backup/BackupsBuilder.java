@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.cluster.ClusterMember;
 import dev.outrigger.backup.internal.cluster.Membership;
 import dev.outrigger.backup.internal.cluster.PeerClient;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.SigningKey;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -27,6 +27,7 @@ import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.PeerCredentials;
+import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.task.TaskHandler;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -79,8 +81,7 @@ public final class BackupsBuilder {
     private Duration pollInterval = Duration.ofMillis(500);
     TaskOptions taskOptions = TaskOptions.defaults();
     Optional<Repositories.StoreOpener> opener = Optional.empty();
-    private Optional<SigningKey> signingKey = Optional.empty();
-    private boolean unsignedAccepted;
+    final BackupKeys keys = new BackupKeys();
     private boolean unconditionalAllowed;
     Throttle throttle = Throttle.NONE;
     int parallelShards =
@@ -161,19 +162,43 @@ public final class BackupsBuilder {
      * @throws IllegalArgumentException if it is shorter
      */
     public BackupsBuilder signingKey(byte[] secret) {
-        signingKey = Optional.of(SigningKey.of(secret));
+        keys.signingKey = Optional.of(SigningKey.of(secret));
+        return this;
+    }
+
+    /** Also accepts backups that are signed with another key, so that the {@link #signingKey} can change. May be called for several keys. */
+    public BackupsBuilder acceptSigningKey(byte[] secret) {
+        keys.alsoAccepted.add(SigningKey.of(secret));
         return this;
     }
 
     /** Also restores unsigned backups. Useful for some time after a {@link #signingKey} was introduced. Has no effect without one. */
     public BackupsBuilder acceptUnsigned() {
-        unsignedAccepted = true;
+        keys.unsignedAccepted = true;
         return this;
     }
 
-    ManifestSigner signer() {
-        ManifestSigner signer = signingKey.map(ManifestSigner::with).orElse(ManifestSigner.NONE);
-        return unsignedAccepted ? signer.acceptingUnsigned() : signer;
+    /**
+     * Encrypts new backups on this node, so that each of these keys opens them. Needs a {@link #signingKey}, and the library jagged. Replaces
+     * the recipients of an earlier call. Default: no encryption.
+     *
+     * @param recipients 1 to 16 public keys {@code age1…}; each may also be the text of a file with such keys
+     * @throws IllegalArgumentException if there are none, or one is malformed
+     */
+    public BackupsBuilder encryptTo(String... recipients) {
+        keys.recipients = Recipients.parse(recipients);
+        return this;
+    }
+
+    /**
+     * Sets the private keys that open encrypted backups. Default: none; the node cannot restore or rehearse those.
+     *
+     * @param keyFile returns the text of a file of {@code age-keygen}, or of several. Called by {@link #open()}, and by any thread for each job or
+     *     request that needs a key. If it throws, the node has no key for now
+     */
+    public BackupsBuilder decryptWith(Supplier<SecretValue> keyFile) {
+        keys.keyFile = Optional.of(requireNonNull(keyFile, "keyFile"));
+        return this;
     }
 
     /**
@@ -264,7 +289,7 @@ public final class BackupsBuilder {
     /**
      * Makes this node a member of a cluster. All members take part in a backup or restore, whichever member receives the request. Requires
      * {@link #plans(PlanStore) plans} that all members share, and locations that all members can access, and a {@linkplain #writer(String)
-     * writer}. All members must have the same writer, product, roots, signing key and policies. Default: the node is on its own.
+     * writer}. All members must have the same writer, product, roots, signing key, recipients and policies. Default: the node is on its own.
      *
      * @param newPlacement tells which members have which shards
      * @param newPeers how to connect to other members
@@ -378,13 +403,13 @@ public final class BackupsBuilder {
     /**
      * Opens the records of earlier jobs. Starts no thread; the sidecar does that.
      *
-     * @throws IllegalArgumentException if there is no root, a root is a directory bucket, a policy does not fit the roots, or the node is
-     *     in a cluster without shared plans or without a writer
+     * @throws IllegalArgumentException if there is no root, a root is a directory bucket, a policy does not fit the roots, the node is
+     *     in a cluster without shared plans or without a writer, or a key is malformed or missing
      * @throws IOException if the state directory is not accessible, or another process uses it
      * @throws dev.outrigger.ops.UnsupportedLibraryException if a library is missing or too old, or that of zstd cannot be loaded
      */
     public Backups open() throws IOException {
-        RequiredLibraries.check(roots);
+        RequiredLibraries.check(roots, keys.needJagged());
         BackupsValidation.check(this, placement.isPresent());
         OwnDirectories.reserve(this);
         JobStores jobStores = JobStores.open(stateDirectory, plans, clock.instant());

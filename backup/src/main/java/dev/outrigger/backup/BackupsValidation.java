@@ -22,6 +22,7 @@ final class BackupsValidation {
             throw new IllegalArgumentException("writer: none (expected: the name of the cluster)");
         }
         settings.writer(); // A node id can be too long for the name of a writer.
+        settings.keys.check(settings.policies.policies());
         for (BackupPolicy policy : settings.policies.policies()) {
             Location location = Location.parse(policy.location());
             if (settings.roots.stream().noneMatch(root -> root.contains(location))) {

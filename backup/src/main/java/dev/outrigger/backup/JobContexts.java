@@ -50,7 +50,8 @@ final class JobContexts {
         legacyDamage.readHistory(queue);
         Repositories repositories = new Repositories(
                 settings.opener.orElse(stores::open),
-                settings.signer(),
+                settings.keys.signer(),
+                settings.keys.encryption(),
                 legacyDamage::store,
                 settings.nodeId,
                 settings.s3InUse().unconditionalAllowed());

@@ -18,8 +18,16 @@ final class RequiredLibraries {
      * @param roots decide which libraries are needed
      * @throws dev.outrigger.ops.UnsupportedLibraryException if some are missing or too old; names them all
      */
-    static void check(Collection<? extends Location> roots) {
-        Library.requireAll(libraries(roots));
+    static void check(Collection<? extends Location> roots, boolean hasAgeKeys) {
+        List<Library> needed = libraries(roots);
+        if (hasAgeKeys) {
+            needed.add(Library.ofArtifact(
+                    "com.exceptionfactory.jagged:jagged-x25519",
+                    "for encrypted backups",
+                    "com.exceptionfactory.jagged.x25519.X25519KeyFactory",
+                    "1.0.0"));
+        }
+        Library.requireAll(needed);
     }
 
     private static List<Library> libraries(Collection<? extends Location> roots) {

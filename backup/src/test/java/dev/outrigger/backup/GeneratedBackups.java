@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -76,11 +77,11 @@ final class GeneratedBackups {
                 tables.apply(sequence).stream()
                         .map(table -> ManifestTable.completed(
                                 table,
-                                new BackupFile(names.metadata(table), 0, EMPTY),
+                                new BackupFile(names.metadata(table), 0, EMPTY, Recipients.NONE),
                                 List.of(new ManifestShard(
                                         0,
                                         Optional.empty(),
-                                        new BackupFile(names.shard(table, 0), 0, EMPTY),
+                                        new BackupFile(names.shard(table, 0), 0, EMPTY, Recipients.NONE),
                                         0,
                                         0,
                                         writer))))

@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -97,7 +98,7 @@ class ManyBackupsTest {
     }
 
     private static BackupFile file(ObjectName name) {
-        return new BackupFile(name, 0, Sha256.of(new byte[0]));
+        return new BackupFile(name, 0, Sha256.of(new byte[0]), Recipients.NONE);
     }
 
     private static void write(Path location, ObjectName name, byte[] content) throws IOException {

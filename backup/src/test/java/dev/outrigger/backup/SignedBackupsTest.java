@@ -56,7 +56,10 @@ class SignedBackupsTest {
         start(builder -> builder.signingKey(key(2)).acceptUnsigned());
 
         assertThat(node.post("/restore", backupRequest("b1", OVERWRITE)))
-                .isEqualTo(problem(422, "the manifest's signature is wrong (expected: signed with this host's key)"));
+                .isEqualTo(problem(
+                        422,
+                        "the manifest's signature is wrong (expected: signed with this host's key)."
+                                + " For a backup of an earlier key, the host can call acceptSigningKey()"));
         assertThat(node.get("/backups?location=" + TEST_LOCATION)).contains("\"status\":\"corrupt\"");
     }
 

@@ -59,7 +59,7 @@ public final class StoredBackup {
         Map<TableName, Map<String, String>> contents = new TreeMap<>();
         for (ManifestTable table : manifest().orElseThrow().tables()) {
             if (table.status() == TableStatus.COMPLETED) {
-                new StoredManifests(store, ManifestSigner.NONE).metadata(table);
+                repository(store).files().metadata(table);
                 contents.put(table.name(), contents(table));
             }
         }

@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.internal.deletion.GarbageCollection;
 import dev.outrigger.backup.internal.deletion.GcResult;
 import dev.outrigger.backup.internal.deletion.WriterState;
+import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -135,7 +136,7 @@ public final class TestLocation {
 
     /** Returns the repository at this location, through one of its stores. */
     public BackupRepository repository(MemoryStore through) {
-        return new BackupRepository(Location.parse(LOCATION), through, signer);
+        return new BackupRepository(Location.parse(LOCATION), through, signer, Encryption.NONE);
     }
 
     public BackupContext context(Throttle throttle) {

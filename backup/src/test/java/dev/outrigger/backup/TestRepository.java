@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
@@ -18,6 +19,6 @@ public final class TestRepository {
     }
 
     public static BackupRepository repository(ObjectStore store, ManifestSigner signer) {
-        return new BackupRepository(MEMORY, store, signer);
+        return new BackupRepository(MEMORY, store, signer, Encryption.NONE);
     }
 }

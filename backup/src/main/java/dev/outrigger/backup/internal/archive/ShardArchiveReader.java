@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
 /**
@@ -57,6 +58,7 @@ public final class ShardArchiveReader {
      * a failure, the caller removes the files that were written.
      *
      * @param in stays open
+     * @param decryption returns the content of the stored bytes, without reading any yet
      * @param expected the lengths and hashes of the archive
      * @param transferControl called before each piece is read, and with the number of {@linkplain ArchiveSummary#rawBytes() raw bytes} that
      *     were read: all of them in the end
@@ -67,9 +69,13 @@ public final class ShardArchiveReader {
      * @throws CancellationException if the transfer was canceled
      */
     public static ArchiveHeader read(
-            InputStream in, ArchiveSummary expected, ArchiveDestination destination, TransferControl transferControl)
+            InputStream in,
+            UnaryOperator<InputStream> decryption,
+            ArchiveSummary expected,
+            ArchiveDestination destination,
+            TransferControl transferControl)
             throws IOException, InterruptedException {
-        try (ArchiveInput archive = new ArchiveInput(in, expected)) {
+        try (ArchiveInput archive = new ArchiveInput(in, decryption, expected)) {
             return new ShardArchiveReader(archive, expected, destination, transferControl).extractAll();
         } catch (ClosedByInterruptException e) {
             throw TransferControl.interruption(e);

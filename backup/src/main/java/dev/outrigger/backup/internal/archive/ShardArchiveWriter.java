@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.archive.tar.EntryName;
 import dev.outrigger.backup.internal.archive.tar.TarHeader;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;
@@ -39,16 +40,18 @@ public final class ShardArchiveWriter {
 
     private static final long MAX_BYTES_WITHOUT_FILES = 2 << 20;
 
-    /** What the compression adds to data that cannot be compressed is less than this fraction. */
+    /** What compression and encryption add to data that cannot be compressed is less than this fraction. */
     private static final int COMPRESSION_OVERHEAD = 128;
 
     private final Compression compression;
+    private final Recipients recipients;
     private final TransferControl transferControl;
 
     /**
      * @param transferControl called before each piece is read, and with the number of bytes of files that were written
      */
-    public ShardArchiveWriter(Compression compression, TransferControl transferControl) {
+    public ShardArchiveWriter(Compression compression, Recipients recipients, TransferControl transferControl) {
+        this.recipients = recipients;
         this.compression = compression;
         this.transferControl = transferControl;
     }
@@ -114,7 +117,7 @@ public final class ShardArchiveWriter {
             throws IOException, InterruptedException {
         FileReader reading = new FileReader(transferControl, longest(files));
         Iterator<ShardFile> rest = files.iterator();
-        try (ArchiveOutput archive = new ArchiveOutput(out, compression, tarBytes(files))) {
+        try (ArchiveOutput archive = new ArchiveOutput(out, compression, recipients, tarBytes(files))) {
             List<ShardFile> group = nextGroup(rest);
             byte[] first = new HeaderDocument(header, list(group), rest.hasNext()).encode();
             archive.writeMetadataEntry(HeaderDocument.ENTRY_NAME, first);

@@ -78,9 +78,14 @@ public final class BackupCatalog {
                 limit);
         repository.forEach(scan);
         CatalogScan.Page page = scan.finish();
+        List<BackupEntry> entries = entries(page.backups(), retention.describe(page.backups()));
         return new BackupPage(
-                entries(page.backups(), retention.describe(page.backups())),
+                entries,
                 restores(page.backups()),
+                entries.stream()
+                        .filter(entry -> !repository.files().canRead(entry.recipients()))
+                        .map(BackupEntry::id)
+                        .collect(Collectors.toSet()),
                 page.complete(),
                 page.last().map(CatalogPosition::cursor));
     }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.catalog;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
@@ -25,8 +26,8 @@ import java.util.OptionalLong;
  * @param product that wrote the backup
  * @param origin its writer and retention rule; empty for backups of earlier versions
  * @param status of the backup
- * @param verifiedAt when the last verification ended that could read the manifest; its result is part of the status
- * @param provenAt when a rehearsal has last restored the backup; empty if none has, or the backup is damaged
+ * @param recipients to which the backup is encrypted
+ * @param checks when it was last checked; the result is part of the status
  * @param sizeBytes the total size of its files
  * @param retention when a rule may delete the backup, for people; empty for backups of other writers
  * @param error why the store has not returned the manifest, which may be intact
@@ -39,11 +40,23 @@ public record BackupEntry(
         Optional<Product> product,
         Optional<BackupOrigin> origin,
         EntryStatus status,
-        Optional<Instant> verifiedAt,
-        Optional<Instant> provenAt,
+        Recipients recipients,
+        Checks checks,
         OptionalLong sizeBytes,
         Optional<String> retention,
         Optional<String> error) {
+
+    /**
+     * When a backup was last checked.
+     *
+     * @param verifiedAt when the last verification ended that could read the manifest
+     * @param readAt when a verification has last unpacked the backup, which needs the key; empty if none has, or the backup is damaged
+     * @param provenAt the same for a rehearsal that has restored it
+     */
+    public record Checks(Optional<Instant> verifiedAt, Optional<Instant> readAt, Optional<Instant> provenAt) {
+
+        static final Checks NONE = new Checks(Optional.empty(), Optional.empty(), Optional.empty());
+    }
 
     static BackupEntry of(Manifest manifest, String location) {
         return new BackupEntry(
@@ -54,8 +67,8 @@ public record BackupEntry(
                 Optional.of(manifest.product()),
                 manifest.origin(),
                 manifest.status() == ManifestStatus.PARTIAL ? EntryStatus.PARTIAL : EntryStatus.COMPLETED,
-                Optional.empty(),
-                Optional.empty(),
+                manifest.recipients(),
+                Checks.NONE,
                 OptionalLong.of(manifest.sizeBytes()),
                 Optional.empty(),
                 Optional.empty());
@@ -70,8 +83,8 @@ public record BackupEntry(
                 Optional.empty(),
                 Optional.empty(),
                 EntryStatus.CORRUPT,
-                Optional.empty(),
-                Optional.empty(),
+                Recipients.NONE,
+                Checks.NONE,
                 OptionalLong.empty(),
                 Optional.empty(),
                 error);
@@ -85,10 +98,7 @@ public record BackupEntry(
             return this;
         }
         boolean damaged = valid.get().outcome() == Outcome.DAMAGED;
-        Optional<Instant> restoredAt = results.stream()
-                .filter(name -> !damaged && name.outcome() == Outcome.VERIFIED_BY_RESTORE)
-                .map(VerificationName::time)
-                .max(Comparator.naturalOrder());
+        List<VerificationName> good = damaged ? List.of() : results;
         return new BackupEntry(
                 id,
                 timestamp,
@@ -97,11 +107,29 @@ public record BackupEntry(
                 product,
                 origin,
                 damaged ? EntryStatus.DAMAGED : status,
-                valid.map(VerificationName::time),
-                restoredAt,
+                recipients,
+                new Checks(
+                        valid.map(VerificationName::time),
+                        last(good, Outcome.VERIFIED),
+                        last(good, Outcome.VERIFIED_BY_RESTORE)),
                 sizeBytes,
                 retention,
                 error);
+    }
+
+    private static Optional<Instant> last(List<VerificationName> results, Outcome outcome) {
+        return results.stream()
+                .filter(name -> name.outcome() == outcome)
+                .map(VerificationName::time)
+                .max(Comparator.naturalOrder());
+    }
+
+    public Optional<Instant> verifiedAt() {
+        return checks.verifiedAt();
+    }
+
+    public Optional<Instant> provenAt() {
+        return checks.provenAt();
     }
 
     BackupEntry withTables(List<TableName> names) {
@@ -113,8 +141,8 @@ public record BackupEntry(
                 product,
                 origin,
                 status,
-                verifiedAt,
-                provenAt,
+                recipients,
+                checks,
                 sizeBytes,
                 retention,
                 error);
@@ -129,8 +157,8 @@ public record BackupEntry(
                 product,
                 origin,
                 status,
-                verifiedAt,
-                provenAt,
+                recipients,
+                checks,
                 sizeBytes,
                 description,
                 error);

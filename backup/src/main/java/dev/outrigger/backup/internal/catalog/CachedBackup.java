@@ -18,6 +18,8 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
     /** An estimate for the entry and its place in the cache. */
     private static final int ENTRY_BYTES = 700;
 
+    private static final int RECIPIENT_BYTES = 110;
+
     static CachedBackup of(BackupEntry entry, Optional<? extends Collection<TableName>> damagedTables) {
         return new CachedBackup(
                 entry.withTables(List.of()), pack(entry.tables()), damagedTables.map(CachedBackup::pack));
@@ -49,6 +51,7 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
     /** Returns roughly how much memory the backup needs, without the tables that it may share. */
     int bytes() {
         return ENTRY_BYTES
+                + RECIPIENT_BYTES * entry.recipients().keys().size()
                 + entry.product().map(product -> product.version().length()).orElse(0)
                 + damagedTables.orElse("").length();
     }

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.MemberFailedException;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.restore.BackupTable;
@@ -23,6 +24,7 @@ final class ClusterRehearsal implements ShardAssignments.Work {
     private final RestorePlans restores;
     private final RestoreId id;
     private final BackupTable source;
+    private Recipients recipients = Recipients.NONE;
     private final Location location;
     private final JobControl control;
     private final String attempt = UUID.randomUUID().toString();
@@ -48,6 +50,7 @@ final class ClusterRehearsal implements ShardAssignments.Work {
 
     /** Runs the rehearsal, with the result and the exceptions of {@link RehearsalTask.Rehearsal#run}. */
     boolean run(ManifestTable table) throws IOException, RejectedRequestException {
+        recipients = table.recipients();
         try {
             new ShardAssignments(members, table.name(), table.shardIds()).run(this, control);
             return opened;
@@ -70,6 +73,7 @@ final class ClusterRehearsal implements ShardAssignments.Work {
                 source.name(),
                 shards,
                 "",
+                recipients,
                 true);
     }
 

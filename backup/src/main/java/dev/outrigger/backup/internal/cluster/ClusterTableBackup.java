@@ -150,6 +150,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 table,
                 batch,
                 suffix,
+                attempt.repository().files().recipients(),
                 false);
     }
 

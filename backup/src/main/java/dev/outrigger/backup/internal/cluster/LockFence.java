@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.BackupConflictException;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -32,16 +33,22 @@ final class LockFence {
     }
 
     /**
-     * Checks that the lock exists, belongs to the requesting attempt, and names all requested files.
+     * Checks that the lock exists, belongs to the requesting attempt, names all requested files, and has the recipients of this member.
      *
      * @throws BackupConflictException if not
      */
     void requireLocked() throws IOException, BackupConflictException {
+        Recipients own = repository.files().recipients();
+        if (!own.equals(request.recipients())) {
+            throw new BackupConflictException("recipients: " + request.recipients() + " (expected: " + own
+                    + ", which are those of this member). Give all members the same recipients");
+        }
         boolean isLocked = lock.matches(
                 repository,
                 request.backup(),
                 found -> found.token().equals(request.token())
                         && found.bootId().equals(request.attemptId())
+                        && found.recipients().equals(own)
                         && found.tables().stream().anyMatch(this::namesRequestedFiles));
         if (!isLocked) {
             throw new BackupConflictException("backup_id: '" + request.backup() + "', table: '" + request.table()
@@ -51,7 +58,7 @@ final class LockFence {
 
     private boolean namesRequestedFiles(LockedTable entry) {
         return entry.name().equals(request.table())
-                && entry.suffix().equals(request.names().suffix())
+                && entry.names(request.backup()).equals(request.names())
                 && Set.copyOf(entry.shards()).containsAll(request.shards());
     }
 

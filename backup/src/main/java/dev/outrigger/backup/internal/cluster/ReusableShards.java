@@ -50,7 +50,9 @@ public final class ReusableShards {
 
     private static Stream<WrittenShard> written(Task job, ShardBackupRequest request) {
         ShardBackupRequest earlier = ShardBackupHandler.requestOf(job);
-        if (!earlier.isSameBackup(request) || !earlier.table().equals(request.table())) {
+        if (!earlier.isSameBackup(request)
+                || !earlier.table().equals(request.table())
+                || !earlier.recipients().equals(request.recipients())) {
             return Stream.empty();
         }
         try {

@@ -53,7 +53,8 @@ final class ShardBackupHandler {
      * Accepts a request, or renews its lease.
      *
      * @return the job that writes the shards
-     * @throws RejectedRequestException if the location is not allowed, or no such backup is being written there
+     * @throws RejectedRequestException if the location is not allowed, no such backup is being written there, or this member
+     *     lacks the key for a rehearsal
      * @throws IOException if the thread is interrupted; a failure of the store is left to the job
      */
     Task submit(ShardBackupRequest request) throws IOException, RejectedRequestException {
@@ -86,6 +87,7 @@ final class ShardBackupHandler {
     private void requireLocked(ShardBackupRequest request) throws IOException, RejectedRequestException {
         try (BackupRepository repository = repositories.open(request.location())) {
             if (request.rehearsal()) {
+                repository.files().requireKey(request.recipients());
                 return;
             }
             repositories.capabilities(repository);

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
  * @param table that the shards belong to
  * @param shards the ids of the shards
  * @param suffix of the names of the archives, as in the lock
+ * @param recipients to which the archives are encrypted, as in the lock
  * @param rehearsal whether to rehearse the restore of these shards instead; there is no lock then, and the token is the id of the rehearsal
  */
 public record ShardBackupRequest(
@@ -36,6 +38,7 @@ public record ShardBackupRequest(
         TableName table,
         List<Integer> shards,
         String suffix,
+        Recipients recipients,
         boolean rehearsal) {
 
     /** The limit of shards in one request. Their results must fit into the record of a job. */
@@ -51,7 +54,7 @@ public record ShardBackupRequest(
         requireToken("token", token);
         requireToken("run", attemptId);
         shards = List.copyOf(shards);
-        new BackupNames(backup, suffix);
+        new BackupNames(backup, suffix, false);
         if (shards.isEmpty() || shards.size() > MAX_SHARDS) {
             throw new IllegalArgumentException("shards: " + shards.size() + " (expected: 1 to " + MAX_SHARDS + ")");
         }
@@ -69,7 +72,7 @@ public record ShardBackupRequest(
 
     /** Returns the names of the archives. */
     public BackupNames names() {
-        return new BackupNames(backup, suffix);
+        return new BackupNames(backup, suffix, recipients.encrypt());
     }
 
     /** Tells whether another request is for the same backup. The attempts may differ. */
@@ -79,7 +82,7 @@ public record ShardBackupRequest(
 
     /** Encodes the request, as a request body and as the payload of the task. */
     public byte[] encode() {
-        return JsonWriter.object(json -> json.field("order_id", id)
+        return JsonWriter.object(json -> recipients.write(json.field("order_id", id)
                 .field("backup_id", backup.value())
                 .field("location", location)
                 .field("token", token)
@@ -88,7 +91,7 @@ public record ShardBackupRequest(
                 .field("table", table.value())
                 .numbers("shards", shards)
                 .field("suffix", suffix)
-                .field("rehearsal", rehearsal));
+                .field("rehearsal", rehearsal)));
     }
 
     /**
@@ -117,6 +120,7 @@ public record ShardBackupRequest(
                 new TableName(json.string("table")),
                 json.longValues("shards").stream().map(ShardBackupRequest::id).toList(),
                 json.optionalString("suffix").orElse(""),
+                Recipients.read(json),
                 json.optionalBoolean("rehearsal").orElse(false));
     }
 

@@ -37,6 +37,7 @@ final class ShardRoutes {
                     .field("table", JsonSchema.string())
                     .field("shards", JsonSchema.listOf(JsonSchema.integer(0, Integer.MAX_VALUE)))
                     .optional("suffix", JsonSchema.string())
+                    .optional("recipients", JsonSchema.listOf(JsonSchema.string()))
                     .optional("rehearsal", JsonSchema.bool()))
             .responses(
                     202,
@@ -48,7 +49,10 @@ final class ShardRoutes {
                             .field("status", JsonSchema.enumOf("running")))
             .error(400, "The request is malformed.")
             .error(403, "The location is outside the allowed roots of this member.")
-            .error(409, "The lock file of the backup is missing, or does not match the request.")
+            .error(
+                    409,
+                    "The lock file of the backup is missing or does not match the request, or the member has other recipients.")
+            .error(422, "The member has no key for the rehearsal.")
             .error(501, "The store does not support conditional writes.")
             .error(503, "The node starts or drains.");
 

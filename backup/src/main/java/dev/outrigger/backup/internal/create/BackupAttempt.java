@@ -121,8 +121,10 @@ public final class BackupAttempt {
             }
             snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards());
             control.throwIfStopped();
-            Manifest decided = commit(newManifest(tables, lock.sequence()));
-            return outcome(decided);
+            Manifest manifest = newManifest(tables, lock.sequence());
+            Manifest decided = commit(manifest);
+            BackupOutcome outcome = outcome(decided);
+            return decided.equals(manifest) ? new BackupOutcome(request.id(), tables, snapshots.warnings()) : outcome;
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.CANCELED) {
                 abort();
@@ -174,7 +176,8 @@ public final class BackupAttempt {
                 attemptId,
                 jobId,
                 request.requestedAt(),
-                repository.index().next(context.writer()));
+                repository.index().next(context.writer()),
+                repository.files().recipients());
         return BackupLock.acquire(repository, context, control, request.id(), snapshots, fresh);
     }
 
@@ -232,7 +235,15 @@ public final class BackupAttempt {
                 complete ? ManifestStatus.COMPLETED : ManifestStatus.PARTIAL,
                 capabilities,
                 request.location().toString(),
-                tables);
+                tables.stream().map(this::asStored).toList());
+    }
+
+    /** The error of a table may name its files, which only the recipients may know. */
+    private ManifestTable asStored(ManifestTable table) {
+        return table.error().isPresent() && repository.files().recipients().encrypt()
+                ? ManifestTable.failed(
+                        table.name(), "job " + jobId + " and the log of node " + context.nodeId() + " have the reason")
+                : table;
     }
 
     /** Commits the backup, unless another process has decided about it. Returns what was decided. */

@@ -77,7 +77,7 @@ final class BackupLock {
         this.repository = repository;
         this.context = context;
         this.control = control;
-        this.names = new BackupNames(id);
+        this.names = new BackupNames(id, lockRecord.recipients());
         this.schedule = kept.lockSchedule();
         this.reserved = kept.reservedNames();
         this.lockRecord = lockRecord;
@@ -105,10 +105,9 @@ final class BackupLock {
                         .heldBy(id, fresh.token())
                         .orElseThrow(() -> new BackupConflictException(
                                 "backup_id: '" + id.clientId() + "' (expected: one that is not being written)"));
-        BackupLock lock =
-                new BackupLock(repository, context, control, id, kept, held.withBootId(fresh.bootId()), isNew);
+        BackupLock lock = new BackupLock(repository, context, control, id, kept, held.takenOverBy(fresh), isNew);
         lock.reserved.retain(new HashSet<>(held.tables()));
-        for (ManifestTable table : held.completed()) {
+        for (ManifestTable table : lock.completedTables()) {
             lock.putCompleted(table);
             lock.recorded = lock.recorded.plus(table);
         }
@@ -166,7 +165,7 @@ final class BackupLock {
         if (found.isPresent()
                 && found.get().shards().isEmpty()
                 && found.get().suffix().isEmpty()
-                && isTaken(new LockedTable(table, shards, ""))) {
+                && isTaken(entry(table, shards, ""))) {
             // The names of its archives could not be checked earlier.
             LockedTable unusable = found.get();
             found = reserved.take(table, shards, metadataFirst);
@@ -183,8 +182,7 @@ final class BackupLock {
             found = Optional.empty();
         }
         LockedTable entry = found.isPresent() ? found.get() : reserve(table, shards);
-        ownFiles.computeIfAbsent(table, any -> new ArrayList<>())
-                .addAll(files(new LockedTable(table, shards, entry.suffix())));
+        ownFiles.computeIfAbsent(table, any -> new ArrayList<>()).addAll(files(entry.withShards(shards)));
         return entry;
     }
 
@@ -193,10 +191,10 @@ final class BackupLock {
         if (full.isPresent()) {
             throw full.get();
         }
-        List<LockedTable> plain = new ArrayList<>(List.of(new LockedTable(table, shards, "")));
+        List<LockedTable> plain = new ArrayList<>(List.of(entry(table, shards, "")));
         expected.forEach((other, its) -> {
             for (int i = other.equals(table) ? 0 : reserved.lacking(other, table); i > 0; i--) {
-                plain.add(new LockedTable(other, its, ""));
+                plain.add(entry(other, its, ""));
             }
         });
         // An earlier attempt may only be paused, so its names are never used again.
@@ -217,8 +215,12 @@ final class BackupLock {
         return entries.get(0);
     }
 
+    private LockedTable entry(TableName table, List<Integer> shards, String suffix) {
+        return new LockedTable(table, shards, suffix, names.encrypted());
+    }
+
     private LockedTable withNewSuffix(LockedTable entry) {
-        return new LockedTable(
+        return entry(
                 entry.name(),
                 entry.shards(),
                 names.withNewSuffix(context.random()).suffix());

@@ -1,18 +1,14 @@
 package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.archive.TransferControl;
-import dev.outrigger.backup.internal.archive.tar.Digests;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
-import java.io.InputStream;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +17,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Verifies a table that an earlier attempt has completed. Reads every byte, of several files at once. Used by one thread. */
 final class ResumedTableVerifier {
-
-    private static final int CHUNK_BYTES = 1 << 18;
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -80,21 +74,8 @@ final class ResumedTableVerifier {
     }
 
     private boolean matchesHash(BackupFile file) throws IOException {
-        Optional<InputStream> found = attempt.repository().read(file);
-        if (found.isEmpty()) {
-            return false;
-        }
-        try (InputStream in = found.get()) {
-            MessageDigest hash = Digests.sha256();
-            long bytes = 0;
-            byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, file.bytes() + 1)];
-            for (int n = in.readNBytes(chunk, 0, chunk.length); n > 0; n = in.readNBytes(chunk, 0, chunk.length)) {
-                transferControl.acquire(n);
-                hash.update(chunk, 0, n);
-                bytes += n;
-                transferControl.reportTransferred(n);
-            }
-            return file.matches(bytes, new Sha256(Digests.hex(hash)));
+        try {
+            return attempt.repository().files().matchesHash(file, transferControl);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

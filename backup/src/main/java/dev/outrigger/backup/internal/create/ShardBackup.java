@@ -72,6 +72,7 @@ public final class ShardBackup {
         control.remaining(shards.stream().mapToLong(ListedShard::bytes).sum(), shards.size());
         ShardArchiveWriter writer = new ShardArchiveWriter(
                 shards.size() > 1 ? context.compression().withWorkers(0) : context.compression(),
+                repository.files().recipients(),
                 new TransferControl(context.throttle(), control::transferred, control::throwIfStopped));
         List<Callable<Boolean>> work = new ArrayList<>();
         for (ListedShard shard : shards) {
@@ -112,7 +113,11 @@ public final class ShardBackup {
                                 + summary.bytes() + ", which were written)");
             }
             control.shardDone();
-            listener.written(shard, ManifestShard.of(header.shard(), name, summary, context.nodeId()), stored);
+            listener.written(
+                    shard,
+                    ManifestShard.of(
+                            header.shard(), name, summary, repository.files().recipients(), context.nodeId()),
+                    stored);
         }
     }
 

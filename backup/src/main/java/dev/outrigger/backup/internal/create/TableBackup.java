@@ -4,8 +4,8 @@ import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.repository.DataFiles;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
@@ -23,8 +23,8 @@ public final class TableBackup {
     /** The names that were locked last. */
     private BackupNames names;
 
-    /** Whether the metadata was written before the archives. */
-    private boolean hasMetadata;
+    /** Present once it is written, which may be before the archives. */
+    private Optional<BackupFile> metadataFile = Optional.empty();
 
     public TableBackup(TableName table, AttemptContext attempt) {
         this.table = table;
@@ -39,15 +39,14 @@ public final class TableBackup {
      * @throws TooManyShardsException if the manifest cannot list the shards
      */
     public BackupNames lockNames(List<Integer> shards) throws IOException {
-        names = new BackupNames(
-                names.id(), attempt.lock().take(table, shards, false).suffix());
+        names = attempt.lock().take(table, shards, false).names(names.id());
         return names;
     }
 
     /** Does the same if the metadata is known. If the lock was written before the shards were known, the metadata becomes their list. */
     BackupNames lockNames(List<Integer> shards, byte[] metadata) throws IOException {
         LockedTable entry = attempt.lock().take(table, shards, true);
-        names = new BackupNames(names.id(), entry.suffix());
+        names = entry.names(names.id());
         if (entry.shards().isEmpty()) {
             writeMetadata(metadata);
         }
@@ -55,8 +54,9 @@ public final class TableBackup {
     }
 
     private void writeMetadata(byte[] metadata) throws IOException {
-        attempt.writtenObjects().add(attempt.repository().manifests().writeMetadata(names.metadata(table), metadata));
-        hasMetadata = true;
+        DataFiles.Written written = attempt.repository().files().writeMetadata(names.metadata(table), metadata);
+        attempt.writtenObjects().add(written.stored());
+        metadataFile = Optional.of(written.file());
     }
 
     /** Returns what is at the location under some names, in the same order; empty where nothing is. */
@@ -71,10 +71,10 @@ public final class TableBackup {
      */
     public ManifestTable finish(byte[] metadata, List<ManifestShard> archives, Optional<Instant> snapshotAt)
             throws IOException {
-        if (!hasMetadata) {
+        if (metadataFile.isEmpty()) {
             writeMetadata(metadata);
         }
-        BackupFile file = new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata));
-        return new ManifestTable(table, Optional.empty(), Optional.of(file), archives, snapshotAt);
+
+        return new ManifestTable(table, Optional.empty(), metadataFile, archives, snapshotAt);
     }
 }

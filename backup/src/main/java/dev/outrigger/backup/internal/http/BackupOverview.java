@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.catalog.BackupPage;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
-import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.replacement.ReplacementNote;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -79,8 +78,8 @@ public final class BackupOverview {
             Optional<Instant> restoredAt,
             Optional<ReplacementNote> note) {}
 
-    /** A backup, and the restores that use it. */
-    record Found(BackupEntry entry, List<BackupMarker> restores) {}
+    /** A backup, and the page that has more about it. */
+    record Found(BackupEntry entry, BackupPage page) {}
 
     /**
      * The newest backups of all locations.
@@ -118,9 +117,7 @@ public final class BackupOverview {
             if (listing.page().isPresent()) {
                 BackupPage page = listing.page().get();
                 truncated |= page.truncated();
-                page.backups()
-                        .forEach(entry ->
-                                backups.add(new Found(entry, page.restores().getOrDefault(entry.id(), List.of()))));
+                page.backups().forEach(entry -> backups.add(new Found(entry, page)));
             }
         }
         backups.sort(NEWEST_FIRST);

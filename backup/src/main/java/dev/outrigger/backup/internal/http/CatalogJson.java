@@ -27,10 +27,7 @@ final class CatalogJson {
 
     static byte[] page(BackupPage page, Optional<EndedBackup> failure) {
         return JsonWriter.object(json -> writeFailure(
-                json.objects("backups", page.backups(), (fields, entry) -> {
-                            write(fields, entry);
-                            writeRestores(fields, page.restores().getOrDefault(entry.id(), List.of()));
-                        })
+                json.objects("backups", page.backups(), (fields, entry) -> write(fields, entry, page))
                         .field("truncated", page.truncated())
                         .field("next", page.next().orElse(null)),
                 failure));
@@ -42,10 +39,7 @@ final class CatalogJson {
      */
     static byte[] overview(BackupOverview.Result result, Optional<EndedBackup> failure) {
         return JsonWriter.object(json -> {
-            json.objects("backups", result.backups(), (fields, found) -> {
-                        write(fields, found.entry());
-                        writeRestores(fields, found.restores());
-                    })
+            json.objects("backups", result.backups(), (fields, found) -> write(fields, found.entry(), found.page()))
                     .field("truncated", result.truncated())
                     .nullField("next")
                     .objects(
@@ -67,7 +61,7 @@ final class CatalogJson {
                 .field("latest_failure_location", backup.location()));
     }
 
-    private static void write(JsonWriter json, BackupEntry entry) {
+    private static void write(JsonWriter json, BackupEntry entry, BackupPage page) {
         json.field("backup_id", entry.id().clientId())
                 .field("timestamp", entry.timestamp().orElse(null))
                 .strings("tables", entry.tables().stream().map(TableName::value).toList())
@@ -82,13 +76,21 @@ final class CatalogJson {
                         origin -> origin.write(json),
                         () -> json.nullField("writer").nullField("sequence").nullField("rule"));
         json.field("retention", entry.retention().orElse(null));
+        if (entry.status() == EntryStatus.CORRUPT) {
+            json.nullField("encrypted");
+        } else {
+            json.field("encrypted", entry.recipients().encrypt());
+        }
+        json.strings("recipients", entry.recipients().keys())
+                .field("key_missing", page.keyMissing().contains(entry.id()));
         entry.error().ifPresent(error -> json.field("error", error));
+        writeRestores(json, page.restores().getOrDefault(entry.id(), List.of()));
     }
 
     /** Writes when and how the backup was last proven to be good. A rehearsed restore proves more than reading it. */
     private static void writeProof(JsonWriter json, BackupEntry entry) {
         Optional<Instant> restored = entry.provenAt();
-        Optional<Instant> read = entry.verifiedAt().filter(time -> entry.status() != EntryStatus.DAMAGED);
+        Optional<Instant> read = entry.checks().readAt();
         json.field("proven_at", restored.or(() -> read).orElse(null))
                 .field(
                         "proven_by",

@@ -87,7 +87,9 @@ public final class CatalogRoutes {
     private static final Operation OF_BACKUP = AT_LOCATION
             .error(409, "The store has archived files of the backup.")
             .error(404, BackupRoutes.NO_BACKUP)
-            .error(422, "The manifest is damaged, or has no valid signature.");
+            .error(
+                    422,
+                    "The manifest is damaged or has no valid signature, or the node lacks the key for a rehearsal.");
 
     private static final Operation LIST = AT_LOCATION
             .query(

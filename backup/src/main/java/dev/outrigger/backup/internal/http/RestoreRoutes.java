@@ -70,7 +70,9 @@ public final class RestoreRoutes {
             .error(403, BackupRoutes.NOT_ALLOWED)
             .error(404, BackupRoutes.NO_BACKUP)
             .error(409, "A table exists or is in use, or the backup is being deleted, or is archived.")
-            .error(422, "The backup is damaged, or has another signature, another product or a newer format.")
+            .error(
+                    422,
+                    "The backup is damaged, has another signature, another product or a newer format, or the node lacks its key.")
             .error(502, BackupRoutes.STORE_REFUSES)
             .error(503, BackupRoutes.NO_STORE)
             .error(507, "There is not enough free space for the restore.");

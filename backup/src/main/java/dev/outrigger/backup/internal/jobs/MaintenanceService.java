@@ -145,11 +145,12 @@ public final class MaintenanceService {
     /**
      * Submits a job that rehearses the restore of a backup.
      *
-     * @throws RejectedRequestException with {@code NO_SPACE} if it would fail for lack of space
+     * @throws RejectedRequestException with {@code NO_SPACE} if it would fail for lack of space, {@code UNUSABLE} if this node lacks the key
      */
     public Task prove(BackupId id, Location location) throws Exception {
         try (BackupRepository repository = services.repositories().open(location)) {
             Manifest backup = repository.manifests().requireLatest(id);
+            repository.files().requireKey(backup.recipients());
             rehearsalSpace.require(backup, repository);
             return submit(RehearsalTask.TYPE, new One(location, backup.id(), false));
         }

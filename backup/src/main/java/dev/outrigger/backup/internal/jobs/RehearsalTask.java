@@ -100,6 +100,7 @@ public final class RehearsalTask extends MaintenanceTask {
                             Optional.of(control.task().id()));
             Manifest backup = repository.manifests().requireLatest(proving.get());
             RejectedRequestException.requireProduct(backup, context.product().name());
+            repository.files().requireKey(backup.recipients());
             return prove(backup, repository);
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.RESTORING && !control.mayWait() && !control.isCanceled()) {
@@ -196,7 +197,7 @@ public final class RehearsalTask extends MaintenanceTask {
     private long fingerprints(ManifestTable table, BackupRepository repository)
             throws IOException, RejectedRequestException {
         try {
-            return repository.manifests().metadata(table).fingerprints();
+            return repository.files().metadata(table).fingerprints();
         } catch (BadManifestException e) {
             throw RejectedRequestException.unusable(e);
         }

@@ -37,7 +37,9 @@ public final class VerifyTask extends MaintenanceTask {
     TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException {
         TaskResult result =
                 request instanceof MaintenanceRequest.One one ? verify(one.id(), repository) : verifyAll(repository);
-        control.recordRate(summary, false);
+        if (repository.files().canRead(repository.files().recipients())) { // Otherwise it has unpacked nothing.
+            control.recordRate(summary, false);
+        }
         return result;
     }
 

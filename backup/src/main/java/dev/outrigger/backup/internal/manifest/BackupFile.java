@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
@@ -11,9 +12,10 @@ import java.util.Optional;
  *
  * @param name of the file at the location
  * @param bytes the length of the file
- * @param sha256 of the whole file
+ * @param sha256 of the whole file, as it is stored
+ * @param recipients to which the file is encrypted; a document names them once for all its files
  */
-public record BackupFile(ObjectName name, long bytes, Sha256 sha256) {
+public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients recipients) {
 
     /** @throws IllegalArgumentException if the length is negative */
     public BackupFile {
@@ -25,6 +27,11 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256) {
     /** Returns the reason for a file that does not exist. */
     public static String missing(ObjectName name) {
         return "file: " + name + " is missing";
+    }
+
+    /** Returns the reason for a file whose content is not the expected one. */
+    public static String differs(ObjectName name) {
+        return "file: " + name + " is not the one that the manifest vouches for";
     }
 
     /** Tells why what is at the location cannot be this file, without reading it; empty if it has the right length. */
@@ -46,7 +53,7 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256) {
     }
 
     /** @param name that the file must have: a document is never trusted for it */
-    static BackupFile read(JsonObject json, ObjectName name) {
-        return new BackupFile(name, json.longValue("bytes"), new Sha256(json.string("sha256")));
+    static BackupFile read(JsonObject json, ObjectName name, Recipients recipients) {
+        return new BackupFile(name, json.longValue("bytes"), new Sha256(json.string("sha256")), recipients);
     }
 }

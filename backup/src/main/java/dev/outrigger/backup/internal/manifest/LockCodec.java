@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
@@ -23,6 +24,11 @@ public final class LockCodec {
 
     /** For the lock of an earlier version, whose backups have no numbers. */
     private static final long FIRST_SEQUENCE = 1;
+
+    private static final String TABLES = "tables";
+
+    /** A lock has no version number. Earlier releases cannot read one without {@code tables}, so they write nothing for it, and leave it alone. */
+    private static final String TABLES_V2 = "tables_v2";
 
     private final ManifestSigner signer;
 
@@ -49,17 +55,25 @@ public final class LockCodec {
         if (!table.suffix().isEmpty()) {
             json.field("suffix", table.suffix());
         }
+        if (table.encrypted()) {
+            json.field("encrypted", true);
+        }
     }
 
     private static byte[] document(LockRecord lock) {
-        return JsonWriter.object(json -> json.field("token", lock.token())
-                .field("node_id", lock.nodeId())
-                .field("boot_id", lock.bootId())
-                .field("job_id", lock.jobId())
-                .field("created_at", lock.createdAt())
-                .field("sequence", lock.sequence())
-                .objects("tables", lock.tables(), LockCodec::write)
-                .objects("written", lock.completed(), (fields, table) -> TableEntry.write(fields, "", table)));
+        boolean isEncrypted =
+                lock.recipients().encrypt() || lock.tables().stream().anyMatch(LockedTable::encrypted);
+        return JsonWriter.object(json -> {
+            json.field("token", lock.token())
+                    .field("node_id", lock.nodeId())
+                    .field("boot_id", lock.bootId())
+                    .field("job_id", lock.jobId())
+                    .field("created_at", lock.createdAt())
+                    .field("sequence", lock.sequence());
+            lock.recipients().write(json);
+            json.objects(isEncrypted ? TABLES_V2 : TABLES, lock.tables(), LockCodec::write)
+                    .objects("written", lock.completed(), (fields, table) -> TableEntry.write(fields, "", table));
+        });
     }
 
     /**
@@ -72,17 +86,19 @@ public final class LockCodec {
             JsonObject json = JsonReader.object(document, MAX_BYTES);
             signer.verify(document, json.has("signature"));
             List<LockedTable> tables = new ArrayList<>();
-            for (JsonObject table : TableEntry.objects(json, "tables")) {
+            for (JsonObject table : TableEntry.objects(json, json.has(TABLES_V2) ? TABLES_V2 : TABLES)) {
                 tables.add(new LockedTable(
                         new TableName(table.string("name")),
                         table.longValues("shards").stream()
                                 .map(Math::toIntExact)
                                 .toList(),
-                        table.optionalString("suffix").orElse("")));
+                        table.optionalString("suffix").orElse(""),
+                        table.optionalBoolean("encrypted").orElse(false)));
             }
+            Recipients recipients = Recipients.read(json);
             List<ManifestTable> completed = new ArrayList<>();
             for (JsonObject table : TableEntry.objects(json, "written")) {
-                completed.add(TableEntry.read(table, names));
+                completed.add(TableEntry.read(table, names.id(), recipients));
             }
             return new LockRecord(
                     json.string("token"),
@@ -91,6 +107,7 @@ public final class LockCodec {
                     json.string("job_id"),
                     Instant.parse(json.string("created_at")),
                     json.optionalLong("sequence").orElse(FIRST_SEQUENCE),
+                    recipients,
                     tables,
                     completed);
         } catch (JsonFormatException | IllegalArgumentException | ArithmeticException | DateTimeException e) {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param jobId the job that writes
  * @param createdAt when the backup was requested
  * @param sequence the sequence number of the backup, which stays the same in all attempts
+ * @param recipients to which the attempt encrypts, and the complete tables are encrypted
  * @param tables the tables of which files may exist
  * @param completed the complete tables among them, as in the manifest
  */
@@ -29,13 +31,20 @@ public record LockRecord(
         String jobId,
         Instant createdAt,
         long sequence,
+        Recipients recipients,
         List<LockedTable> tables,
         List<ManifestTable> completed) {
 
     /** Returns a lock without tables. */
     public static LockRecord of(
-            String token, String nodeId, String bootId, String jobId, Instant createdAt, long sequence) {
-        return new LockRecord(token, nodeId, bootId, jobId, createdAt, sequence, List.of(), List.of());
+            String token,
+            String nodeId,
+            String bootId,
+            String jobId,
+            Instant createdAt,
+            long sequence,
+            Recipients recipients) {
+        return new LockRecord(token, nodeId, bootId, jobId, createdAt, sequence, recipients, List.of(), List.of());
     }
 
     /**
@@ -44,23 +53,43 @@ public record LockRecord(
      * @param name of the table
      * @param shards the ids of its shards. None if they were not known yet: then the metadata lists them, and is written first
      * @param suffix of the names of the files, as in {@link BackupNames}
+     * @param encrypted whether they are; an earlier attempt may have had other keys
      */
-    public record LockedTable(TableName name, List<Integer> shards, String suffix) {}
+    public record LockedTable(TableName name, List<Integer> shards, String suffix, boolean encrypted) {
+
+        public LockedTable withShards(List<Integer> others) {
+            return new LockedTable(name, others, suffix, encrypted);
+        }
+
+        public BackupNames names(BackupId id) {
+            return new BackupNames(id, suffix, encrypted);
+        }
+    }
 
     /** Returns a copy with other tables. */
     public LockRecord with(Collection<LockedTable> locked, Collection<ManifestTable> written) {
         return new LockRecord(
-                token, nodeId, bootId, jobId, createdAt, sequence, List.copyOf(locked), List.copyOf(written));
+                token,
+                nodeId,
+                bootId,
+                jobId,
+                createdAt,
+                sequence,
+                recipients,
+                List.copyOf(locked),
+                List.copyOf(written));
     }
 
-    /** Returns a copy that another process of the node, or another attempt, holds. */
-    public LockRecord withBootId(String otherBootId) {
-        return new LockRecord(token, nodeId, otherBootId, jobId, createdAt, sequence, tables, completed);
+    /** Returns this lock as another process or attempt takes it over. If that has other recipients, no table counts as complete. */
+    public LockRecord takenOverBy(LockRecord fresh) {
+        List<ManifestTable> usable = recipients.equals(fresh.recipients) ? completed : List.of();
+        return new LockRecord(
+                token, nodeId, fresh.bootId, jobId, createdAt, sequence, fresh.recipients, tables, usable);
     }
 
     /** Returns the files of one entry, the metadata last. */
     public static Stream<ObjectName> files(BackupId id, LockedTable table) {
-        BackupNames names = new BackupNames(id, table.suffix());
+        BackupNames names = table.names(id);
         return Stream.concat(
                 table.shards().stream().map(shard -> names.shard(table.name(), shard)),
                 Stream.of(names.metadata(table.name())));

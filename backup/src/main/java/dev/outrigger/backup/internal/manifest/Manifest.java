@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -68,6 +69,11 @@ public record Manifest(
         return tables.stream()
                 .filter(table -> table.status() == TableStatus.COMPLETED)
                 .toList();
+    }
+
+    /** Returns to whom all files are encrypted; none for a tombstone without files. */
+    public Recipients recipients() {
+        return files().findFirst().map(BackupFile::recipients).orElse(Recipients.NONE);
     }
 
     /** Returns all files except the manifest. */

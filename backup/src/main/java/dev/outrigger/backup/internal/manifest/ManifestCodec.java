@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BadManifestException.Kind;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
@@ -29,7 +30,12 @@ public class ManifestCodec {
     /** What a shard needs at least besides the name of its file: the names of the fields, and two hashes. */
     private static final int MIN_SHARD_BYTES = 136;
 
-    private static final int FORMAT = 1;
+    /** The version of a backup that every release can read. */
+    private static final int FIRST_FORMAT = 1;
+
+    /** Adds {@code recipients}. Only a manifest that needs this version has it. */
+    private static final int FORMAT = 2;
+
     private static final String SIGNATURE = "signature";
 
     private final ManifestSigner signer;
@@ -50,11 +56,13 @@ public class ManifestCodec {
     }
 
     private static void write(JsonWriter json, Manifest manifest) {
-        json.field("format_version", FORMAT)
-                .field("min_reader_version", FORMAT)
+        int format = manifest.recipients().encrypt() ? FORMAT : FIRST_FORMAT;
+        json.field("format_version", format)
+                .field("min_reader_version", format)
                 .field("backup_id", manifest.id().clientId())
                 .field("timestamp", manifest.timestamp());
         manifest.origin().ifPresent(origin -> origin.write(json));
+        manifest.recipients().write(json);
         json.field("product", manifest.product().name())
                 .field(manifest.product().versionField(), manifest.product().version())
                 .field("token", manifest.token())
@@ -104,8 +112,9 @@ public class ManifestCodec {
         JsonObject storage = json.object("storage");
         List<ManifestTable> tables = new ArrayList<>();
         String location = "";
+        Recipients recipients = Recipients.read(json);
         for (JsonObject table : TableEntry.objects(json, "tables")) {
-            tables.add(TableEntry.read(table, new BackupNames(id)));
+            tables.add(TableEntry.read(table, id, recipients));
             location = table.string("backup_location");
         }
         requireDistinct(tables);

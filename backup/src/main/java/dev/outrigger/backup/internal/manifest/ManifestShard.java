@@ -1,6 +1,8 @@
 package dev.outrigger.backup.internal.manifest;
 
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
@@ -37,8 +39,9 @@ public record ManifestShard(int id, Optional<String> name, BackupFile file, long
     }
 
     /** Returns the entry of a shard that was just written. */
-    public static ManifestShard of(ShardDescription shard, ObjectName name, ArchiveSummary archive, String node) {
-        BackupFile file = new BackupFile(name, archive.bytes(), new Sha256(archive.sha256()));
+    public static ManifestShard of(
+            ShardDescription shard, ObjectName name, ArchiveSummary archive, Recipients recipients, String node) {
+        BackupFile file = new BackupFile(name, archive.bytes(), new Sha256(archive.sha256()), recipients);
         return new ManifestShard(shard.id(), shard.name(), file, archive.rawBytes(), archive.entries(), node);
     }
 
@@ -56,7 +59,8 @@ public record ManifestShard(int id, Optional<String> name, BackupFile file, long
     }
 
     /** Reads what {@link #write} has written. Takes only the suffix from the name of the file, so it is always one of this backup and shard. */
-    public static ManifestShard read(JsonObject json, BackupNames names, TableName table) {
+    public static ManifestShard read(JsonObject json, BackupId backup, Recipients recipients, TableName table) {
+        BackupNames names = new BackupNames(backup, recipients);
         int id = Math.toIntExact(json.longValue("id"));
         ObjectName file = json.optionalString("file")
                 .map(names::withSuffixOf)
@@ -65,7 +69,7 @@ public record ManifestShard(int id, Optional<String> name, BackupFile file, long
         return new ManifestShard(
                 id,
                 json.optionalString("name"),
-                BackupFile.read(json, file),
+                BackupFile.read(json, file, recipients),
                 json.longValue("raw_bytes"),
                 json.longValue("entries"),
                 json.string("node"));

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.outrigger.backup.internal.manifest.BadManifestException.Kind;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Signs manifests, and verifies their signatures.
@@ -25,10 +27,16 @@ public class ManifestSigner {
     private static final int SIGNATURE_MEMBER_BYTES = ",\"signature\":\"\"}".length() + 64;
 
     private final Optional<SigningKey> key;
+    private final List<SigningKey> alsoAccepted;
     private final boolean unsignedAccepted;
 
     ManifestSigner(Optional<SigningKey> key, boolean unsignedAccepted) {
+        this(key, List.of(), unsignedAccepted);
+    }
+
+    private ManifestSigner(Optional<SigningKey> key, List<SigningKey> alsoAccepted, boolean unsignedAccepted) {
         this.key = key;
+        this.alsoAccepted = List.copyOf(alsoAccepted);
         this.unsignedAccepted = unsignedAccepted;
     }
 
@@ -39,12 +47,17 @@ public class ManifestSigner {
 
     /** Returns a signer that also accepts unsigned manifests, but none with a wrong signature. */
     public ManifestSigner acceptingUnsigned() {
-        return new ManifestSigner(key, true);
+        return new ManifestSigner(key, alsoAccepted, true);
     }
 
-    /** Returns a signer that accepts no unsigned manifests, if there is a key and this signer accepts them. */
-    public Optional<ManifestSigner> rejectingUnsigned() {
-        return key.filter(any -> unsignedAccepted).map(ManifestSigner::with);
+    /** Returns a signer that also accepts the signatures of other keys. */
+    public ManifestSigner accepting(List<SigningKey> others) {
+        return new ManifestSigner(key, others, unsignedAccepted);
+    }
+
+    /** Returns a signer that accepts only what this one signs, if this one has a key and accepts more. */
+    public Optional<ManifestSigner> strict() {
+        return key.filter(any -> unsignedAccepted || !alsoAccepted.isEmpty()).map(ManifestSigner::with);
     }
 
     /** Returns a codec that signs manifests and verifies their signatures. */
@@ -80,13 +93,13 @@ public class ManifestSigner {
                     "the manifest is not signed (expected: signed with this host's key)."
                             + " For a backup that is older than the key, the host can call acceptUnsigned()");
         }
-        if (!key.get()
-                .verify(
-                        document,
-                        document.length - SIGNATURE_MEMBER_BYTES,
-                        signature.get().getBytes(US_ASCII))) {
+        byte[] found = signature.get().getBytes(US_ASCII);
+        if (Stream.concat(key.stream(), alsoAccepted.stream())
+                .noneMatch(accepted -> accepted.verify(document, document.length - SIGNATURE_MEMBER_BYTES, found))) {
             throw new BadManifestException(
-                    Kind.WRONG_SIGNATURE, "the manifest's signature is wrong (expected: signed with this host's key)");
+                    Kind.WRONG_SIGNATURE,
+                    "the manifest's signature is wrong (expected: signed with this host's key)."
+                            + " For a backup of an earlier key, the host can call acceptSigningKey()");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +51,11 @@ public record ManifestTable(
     /** Returns whether the table is complete or failed. */
     public TableStatus status() {
         return error.isPresent() ? TableStatus.FAILED : TableStatus.COMPLETED;
+    }
+
+    /** Returns to whom the files of the table are encrypted. */
+    public Recipients recipients() {
+        return metadata.map(BackupFile::recipients).orElse(Recipients.NONE);
     }
 
     /** Returns all files of the table. */

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
@@ -25,19 +27,20 @@ final class TableEntry {
                 .objects("shards", table.shards(), (fields, shard) -> shard.write(fields));
     }
 
-    static ManifestTable read(JsonObject json, BackupNames names) throws BadManifestException {
+    static ManifestTable read(JsonObject json, BackupId id, Recipients recipients) throws BadManifestException {
         TableName name = new TableName(json.string("name"));
         List<ManifestShard> shards = new ArrayList<>();
         for (JsonObject shard : objects(json, "shards")) {
-            ManifestShard entry = ManifestShard.read(shard, names, name);
+            ManifestShard entry = ManifestShard.read(shard, id, recipients, name);
             requireName(shard, entry.file());
             shards.add(entry);
         }
         Optional<JsonObject> metadata = json.optionalObject("metadata");
         Optional<BackupFile> file = Optional.empty();
         if (metadata.isPresent()) {
-            BackupNames named = names.withSuffixOf(metadata.get().string("file"));
-            file = Optional.of(BackupFile.read(metadata.get(), named.metadata(name)));
+            BackupNames named =
+                    new BackupNames(id, recipients).withSuffixOf(metadata.get().string("file"));
+            file = Optional.of(BackupFile.read(metadata.get(), named.metadata(name), recipients));
             requireName(metadata.get(), file.get());
         }
         ManifestTable table = new ManifestTable(

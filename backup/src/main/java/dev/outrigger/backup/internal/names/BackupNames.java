@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.names;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.Optional;
@@ -15,8 +16,12 @@ import java.util.regex.Pattern;
  *
  * @param id of the backup
  * @param suffix of the names of data files; empty, or random if the names without it may have been used: {@code ~k3x9q1}
+ * @param encrypted whether the names of data files end with {@code .age}
  */
-public record BackupNames(BackupId id, String suffix) {
+public record BackupNames(BackupId id, String suffix, boolean encrypted) {
+
+    static final String ENCRYPTED = ".age";
+    private static final String ARCHIVE_PREFIX = "shard-";
 
     private static final String MANIFEST_SUFFIX = "-cluster-metadata.json";
     private static final String LOCK_SUFFIX = "-cluster-inprogress.json";
@@ -24,9 +29,11 @@ public record BackupNames(BackupId id, String suffix) {
     /** Begins with a letter, so that it differs from the end of an id that is used again. */
     private static final String SUFFIX = "(~[a-z][0-9a-z]{5})?";
 
+    private static final Pattern ARCHIVE = Pattern.compile(ARCHIVE_PREFIX + "([0-9]{1,10})-");
     private static final Pattern SUFFIX_PATTERN = Pattern.compile(SUFFIX);
 
-    private static final Pattern DATA_FILE = Pattern.compile(".*?" + SUFFIX + "(\\.tar\\.zst|-metadata\\.json)");
+    private static final Pattern DATA_FILE =
+            Pattern.compile(".*?" + SUFFIX + "(\\.tar\\.zst|-metadata\\.json)(\\.age)?");
 
     /** @throws IllegalArgumentException if the suffix is malformed */
     public BackupNames {
@@ -35,18 +42,27 @@ public record BackupNames(BackupId id, String suffix) {
         }
     }
 
-    /** Returns the names without a suffix. */
+    /** Returns the names without a suffix, of files that are not encrypted. */
     public BackupNames(BackupId id) {
-        this(id, "");
+        this(id, "", false);
+    }
+
+    /** Returns the names without a suffix, of files for some recipients. */
+    public BackupNames(BackupId id, Recipients recipients) {
+        this(id, "", recipients.encrypt());
+    }
+
+    public BackupNames withSuffix(String other) {
+        return new BackupNames(id, other, encrypted);
     }
 
     /** Returns the names with the suffix that the name of a data file has. */
     public BackupNames withSuffixOf(String file) {
         if (file.indexOf('~') < 0) {
-            return new BackupNames(id);
+            return withSuffix("");
         }
         Matcher matcher = DATA_FILE.matcher(file);
-        return new BackupNames(id, matcher.matches() && matcher.group(1) != null ? matcher.group(1) : "");
+        return withSuffix(matcher.matches() && matcher.group(1) != null ? matcher.group(1) : "");
     }
 
     /** Removes the suffix from the end of a text, if it has one. */
@@ -61,7 +77,7 @@ public record BackupNames(BackupId id, String suffix) {
         while (text.length() < 7) {
             text.append(Character.forDigit(random.nextInt(36), 36));
         }
-        return new BackupNames(id, text.toString());
+        return withSuffix(text.toString());
     }
 
     /** Returns the name of the manifest. A backup exists if its manifest exists. */
@@ -86,12 +102,31 @@ public record BackupNames(BackupId id, String suffix) {
 
     /** Returns the name of a table's metadata. */
     public ObjectName metadata(TableName table) {
-        return new ObjectName(table.encoded() + "-" + id + suffix + "-metadata.json");
+        return new ObjectName(table.encoded() + "-" + id + suffix + "-metadata.json" + extension());
     }
 
     /** Returns the name of a shard's archive. */
     public ObjectName shard(TableName table, int shard) {
-        return new ObjectName("shard-" + shard + "-" + table.encoded() + "-" + id + suffix + ".tar.zst");
+        return new ObjectName(
+                ARCHIVE_PREFIX + shard + "-" + table.encoded() + "-" + id + suffix + ".tar.zst" + extension());
+    }
+
+    private String extension() {
+        return encrypted ? ENCRYPTED : "";
+    }
+
+    /** Returns how the names of all archives begin. */
+    public static String archivePrefix() {
+        return ARCHIVE_PREFIX;
+    }
+
+    /** Returns the id of the shard if a file is an archive of a table with these names. */
+    public Optional<Integer> shardOf(ObjectName file, TableName table) {
+        Matcher matcher = ARCHIVE.matcher(file.value());
+        return matcher.lookingAt()
+                ? Optional.of(Long.valueOf(matcher.group(1)).intValue())
+                        .filter(shard -> shard(table, shard).equals(file))
+                : Optional.empty();
     }
 
     /** Returns the id of the backup if a file is a manifest. */

@@ -21,7 +21,9 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
 
     /** Parses the name of an archive or of a table's metadata; empty for other files. */
     public static Optional<DataFileName> of(ObjectName name) {
-        String text = name.value();
+        String text = name.value().endsWith(BackupNames.ENCRYPTED)
+                ? name.value().substring(0, name.value().length() - BackupNames.ENCRYPTED.length())
+                : name.value();
         if (text.endsWith(".tar.zst")) {
             Matcher archive = ARCHIVE.matcher(text);
             return archive.matches() ? Optional.of(of(name, archive)) : Optional.empty();
@@ -30,7 +32,7 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
             return Optional.empty();
         }
         Matcher metadata = METADATA.matcher(text);
-        return metadata.matches() && BackupNames.idOfManifest(name).isEmpty()
+        return metadata.matches() && BackupNames.idOfManifest(text).isEmpty()
                 ? Optional.of(of(name, metadata))
                 : Optional.empty();
     }

@@ -48,6 +48,8 @@ public record VerificationName(BackupId id, Outcome outcome, Instant time, Strin
          * about the other files, and each node sees for itself whether it can read a manifest.
          */
         UNREADABLE,
+        /** All files have the right length and hash. They are encrypted, and the verifying node had no key. */
+        VERIFIED_STORED,
         /** All files are undamaged. */
         VERIFIED,
         /** The same, and the host has opened the tables in a rehearsal of a restore. */
@@ -57,7 +59,7 @@ public record VerificationName(BackupId id, Outcome outcome, Instant time, Strin
 
         /** Tells whether all files are undamaged. */
         public boolean isFine() {
-            return this == VERIFIED || this == VERIFIED_BY_RESTORE;
+            return this == VERIFIED_STORED || this == VERIFIED || this == VERIFIED_BY_RESTORE;
         }
 
         private String label() {

@@ -106,9 +106,9 @@ public final class BackupCommit {
         replace(tombstone(ManifestStatus.DELETED));
     }
 
-    /** Signs a tombstone that is only accepted as long as this host accepts unsigned manifests. */
+    /** Signs a tombstone that is only accepted as long as this host accepts unsigned manifests, or an earlier key. */
     public void signTombstone() throws IOException {
-        Optional<ManifestSigner> later = signer.rejectingUnsigned();
+        Optional<ManifestSigner> later = signer.strict();
         if (later.isPresent()) {
             try {
                 new StoredManifests(store, later.get()).read(id);

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -38,12 +39,16 @@ public final class BackupRepository implements AutoCloseable {
     private final Location location;
     private final ObjectStore store;
     private final ManifestSigner signer;
+    private final Encryption encryption;
+    private final DataFiles files;
 
     /** @param store at the location; closed with the repository */
-    public BackupRepository(Location location, ObjectStore store, ManifestSigner signer) {
+    public BackupRepository(Location location, ObjectStore store, ManifestSigner signer, Encryption encryption) {
         this.location = location;
         this.store = store;
         this.signer = signer;
+        this.encryption = encryption;
+        this.files = new DataFiles(store, encryption);
     }
 
     /** Opens repositories. */
@@ -70,7 +75,7 @@ public final class BackupRepository implements AutoCloseable {
 
     /** Returns a view of this repository in which writes and removals have no effect. */
     public BackupRepository dryRun() {
-        return new BackupRepository(location, new DryRunStore(store), signer);
+        return new BackupRepository(location, new DryRunStore(store), signer, encryption);
     }
 
     public boolean isDryRun() {
@@ -79,6 +84,10 @@ public final class BackupRepository implements AutoCloseable {
 
     public StoredManifests manifests() {
         return new StoredManifests(store, signer);
+    }
+
+    public DataFiles files() {
+        return files;
     }
 
     public StoredLocks locks() {
@@ -116,7 +125,7 @@ public final class BackupRepository implements AutoCloseable {
         return store.create(name, maxBytes);
     }
 
-    /** Opens a data file for reading, if it exists. */
+    /** Opens the stored bytes of a data file for reading, if it exists. */
     public Optional<InputStream> read(BackupFile file) throws IOException {
         return store.read(file.name());
     }

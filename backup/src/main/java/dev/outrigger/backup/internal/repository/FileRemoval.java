@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,15 +102,29 @@ public final class FileRemoval {
         Set<ObjectName> used = used(decided);
         List<ObjectName> unused = new ArrayList<>();
         for (LockedTable table : lock.tables()) {
-            ObjectName metadata = new BackupNames(decided.id(), table.suffix()).metadata(table.name());
+            BackupNames names = table.names(decided.id());
+            ObjectName metadata = names.metadata(table.name());
             LockedTable listed = table.shards().isEmpty() && !used.contains(metadata)
-                    ? new LockedTable(table.name(), shardsIn(metadata, table.name()), table.suffix())
+                    ? table.withShards(
+                            table.encrypted() ? shardsBeside(names, table.name()) : shardsIn(metadata, table.name()))
                     : table;
             LockRecord.files(decided.id(), listed)
                     .filter(name -> !used.contains(name))
                     .forEach(unused::add);
         }
         return unused;
+    }
+
+    /** Finds the shards by the names of their archives, since the node may lack the key to the metadata. Without metadata there are none. */
+    private List<Integer> shardsBeside(BackupNames names, TableName table) throws IOException {
+        Set<Integer> shards = new TreeSet<>();
+        if (store.stat(names.metadata(table)).isPresent()) {
+            store.unfinished().forEach(name -> names.shardOf(name, table).ifPresent(shards::add));
+            store.forEach(
+                    BackupNames.archivePrefix(),
+                    object -> names.shardOf(object.name(), table).ifPresent(shards::add));
+        }
+        return List.copyOf(shards);
     }
 
     /** Returns no shards if the metadata is unreadable. A garbage collection finds their archives, since they have no owner. */

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationFormatException;
@@ -22,6 +23,7 @@ public final class Repositories implements BackupRepository.Opener {
 
     private final StoreOpener opener;
     private final ManifestSigner signer;
+    private final Encryption encryption;
     private final Consumer<BackupRepository> whenOpened;
     private final String nodeId;
     private final boolean unconditionalAllowed;
@@ -39,11 +41,13 @@ public final class Repositories implements BackupRepository.Opener {
     public Repositories(
             StoreOpener opener,
             ManifestSigner signer,
+            Encryption encryption,
             Consumer<BackupRepository> whenOpened,
             String nodeId,
             boolean unconditionalAllowed) {
         this.opener = opener;
         this.signer = signer;
+        this.encryption = encryption;
         this.whenOpened = whenOpened;
         this.nodeId = nodeId;
         this.unconditionalAllowed = unconditionalAllowed;
@@ -83,7 +87,7 @@ public final class Repositories implements BackupRepository.Opener {
     /** Opens the repository at a location; the caller closes it. */
     public BackupRepository open(Location location) throws IOException, RejectedRequestException {
         try {
-            BackupRepository repository = new BackupRepository(location, opener.open(location), signer);
+            BackupRepository repository = new BackupRepository(location, opener.open(location), signer, encryption);
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {

@@ -4,7 +4,9 @@ import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.archive.ShardArchiveReader;
 import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -15,6 +17,7 @@ import dev.outrigger.backup.store.StoreException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads and verifies the archives of shards. The caller chooses the destination: restores write the files to a staging directory, dry runs
@@ -35,21 +38,28 @@ public final class ShardDownload {
     /**
      * Reads one shard.
      *
+     * @throws RejectedRequestException if this node lacks the key
      * @throws StoreException if the store fails
      * @throws BadManifestException if the archive does not exist, or contains another shard
-     * @throws dev.outrigger.backup.internal.archive.tar.CorruptArchiveException if the archive differs from its manifest
+     * @throws CorruptArchiveException if the archive differs from its manifest
      * @throws IOException if the files cannot be written
      * @throws InterruptedException if the thread was interrupted
      */
     public void fetch(TableName table, ManifestShard shard, ArchiveDestination destination)
-            throws IOException, InterruptedException, BadManifestException {
+            throws IOException, InterruptedException, BadManifestException, RejectedRequestException {
         ObjectName name = shard.file().name();
+        UnaryOperator<InputStream> decryption = repository.files().decryption(shard.file());
         try (InputStream in =
                 repository.read(shard.file()).orElseThrow(() -> new BadManifestException(BackupFile.missing(name)))) {
-            ArchiveHeader header = ShardArchiveReader.read(in, shard.summary(), destination, transferControl);
+            ArchiveHeader header =
+                    ShardArchiveReader.read(in, decryption, shard.summary(), destination, transferControl);
             if (header.shard().id() != shard.id() || !header.table().equals(table)) {
                 throw new BadManifestException("file: " + name + " holds another shard");
             }
+        } catch (CorruptArchiveException e) {
+            throw shard.file().recipients().encrypt()
+                    ? new CorruptArchiveException(DataFiles.undecryptable(shard.file()))
+                    : e;
         } catch (EOFException e) { // Only the store throws this: it gave fewer bytes than the object has.
             throw StoreException.of(e);
         }

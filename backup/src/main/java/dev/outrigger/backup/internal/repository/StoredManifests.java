@@ -1,29 +1,23 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
-import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.Sha256;
-import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.DataFileName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The manifests at one location, and the metadata of their tables. Safe for use by many threads. */
+/** The manifests at one location. Safe for use by many threads. */
 public final class StoredManifests {
 
     private final ObjectStore store;
@@ -144,35 +138,5 @@ public final class StoredManifests {
                         .or(() -> BackupNames.idOfLock(object.name()))
                         .ifPresent(id -> uses.add(id.use())));
         return clientId.withUse(Collections.max(uses));
-    }
-
-    /**
-     * Reads the metadata of a table in a backup.
-     *
-     * @throws BadManifestException if the document is missing, or differs from the manifest's hash
-     * @throws IOException if the store fails
-     */
-    public TableMetadata metadata(ManifestTable table) throws IOException, BadManifestException {
-        BackupFile file = table.metadata()
-                .orElseThrow(() -> new BadManifestException("table " + table.name() + " is not in the backup"));
-        byte[] document = store.read(file.name(), TableMetadata.MAX_BYTES + 1)
-                .orElseThrow(() -> new BadManifestException(BackupFile.missing(file.name())));
-        if (!file.matches(document.length, Sha256.of(document))) {
-            throw new BadManifestException("file: " + file.name() + " is not the one that the manifest vouches for");
-        }
-        TableMetadata metadata = TableMetadata.decode(document, table.name());
-        boolean same = metadata.shards().stream()
-                .map(shard -> shard.id())
-                .toList()
-                .equals(table.shards().stream().map(ManifestShard::id).toList());
-        if (!same) {
-            throw new BadManifestException("table " + table.name() + ": metadata and manifest differ in their shards");
-        }
-        return metadata;
-    }
-
-    /** Writes the metadata of a table under a name that is free. */
-    public StoredObject writeMetadata(ObjectName name, byte[] document) throws IOException {
-        return store.putIfAbsent(name, document);
     }
 }

@@ -93,7 +93,8 @@ public final class VerificationRecords {
         return damaged;
     }
 
-    private Optional<VerificationRecord> read(VerificationName name) throws IOException {
+    /** Reads a result; empty if it is gone or malformed. */
+    public Optional<VerificationRecord> read(VerificationName name) throws IOException {
         return store.read(name.file(), VerificationRecord.MAX_BYTES + 1)
                 .flatMap(document -> VerificationRecord.decode(document, name.id()));
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
  *
  * @param id of the backup
  * @param token of its writer; empty if the manifest is corrupt
+ * @param decrypted false if the node lacked the key, so that it has checked only lengths and hashes
  * @param fine the number of undamaged files
  * @param missing the number of missing files
  * @param corrupt the number of corrupt files
@@ -20,9 +21,17 @@ import java.util.Optional;
  *     corrupt
  */
 public record VerificationResult(
-        BackupId id, Optional<String> token, int fine, int missing, int corrupt, List<DamagedFile> findings) {
+        BackupId id,
+        Optional<String> token,
+        boolean decrypted,
+        int fine,
+        int missing,
+        int corrupt,
+        List<DamagedFile> findings) {
 
     private static final int MAX_FINDINGS = 1_000;
+
+    private static final String STORED = "stored";
 
     public static VerificationResult of(BackupId id, String token, int files, List<DamagedFile> found) {
         int missing = (int) found.stream()
@@ -31,6 +40,7 @@ public record VerificationResult(
         return new VerificationResult(
                 id,
                 Optional.of(token),
+                true,
                 files - found.size(),
                 missing,
                 found.size() - missing,
@@ -39,15 +49,23 @@ public record VerificationResult(
 
     public static VerificationResult ofCorruptManifest(BackupId id, String reason) {
         DamagedFile finding = DamagedFile.corrupt(new BackupNames(id).manifest(), reason);
-        return new VerificationResult(id, Optional.empty(), 0, 0, 1, List.of(finding));
+        return new VerificationResult(id, Optional.empty(), true, 0, 0, 1, List.of(finding));
+    }
+
+    /** Returns this result as that of a node without the key. */
+    public VerificationResult ofStoredBytes() {
+        return new VerificationResult(id, token, false, fine, missing, corrupt, findings);
     }
 
     /** Writes the fields of this result, with a limited number of damaged files. */
     public void write(JsonWriter json, int maxFindings) {
         json.field("backup_id", id.clientId())
                 .field("token", token.orElse(null))
-                .field("status", isFine() ? "fine" : "damaged")
-                .field("fine", fine)
+                .field("status", isFine() ? "fine" : "damaged");
+        if (!decrypted) {
+            json.field("depth", STORED);
+        }
+        json.field("fine", fine)
                 .field("missing", missing)
                 .field("corrupt", corrupt)
                 .objects(
@@ -67,6 +85,7 @@ public record VerificationResult(
         return new VerificationResult(
                 id,
                 json.optionalString("token"),
+                !json.optionalString("depth").equals(Optional.of(STORED)),
                 Math.toIntExact(json.longValue("fine")),
                 Math.toIntExact(json.longValue("missing")),
                 Math.toIntExact(json.longValue("corrupt")),
@@ -76,7 +95,7 @@ public record VerificationResult(
     /** Returns what the name of the stored result says. */
     public Outcome outcome() {
         if (isFine()) {
-            return Outcome.VERIFIED;
+            return decrypted ? Outcome.VERIFIED : Outcome.VERIFIED_STORED;
         }
         return token.isPresent() ? Outcome.DAMAGED : Outcome.UNREADABLE;
     }

@@ -117,7 +117,7 @@ public final class MemberRestore {
         requireNoExistingTable(plan, table);
         try (BackupRepository repository = repositories.open(plan.location())) {
             ManifestTable source = source(plan, table, repository);
-            TableMetadata metadata = repository.manifests().metadata(source);
+            TableMetadata metadata = repository.files().metadata(source);
             List<ManifestShard> missing = missing(plan, table, local, source);
             if (!removeLostShards(plan, table, missing)) {
                 return;
@@ -357,7 +357,7 @@ public final class MemberRestore {
             return metadata.get();
         }
         try (BackupRepository repository = repositories.open(plan.location())) {
-            return repository.manifests().metadata(source(plan, table, repository));
+            return repository.files().metadata(source(plan, table, repository));
         }
     }
 

@@ -63,9 +63,10 @@ public final class RehearsalSpace {
     }
 
     /** Tells whether the host certainly opens the table. Otherwise it may have the backup read, which needs no space. */
-    private boolean hasFingerprints(ManifestTable table, BackupRepository repository) throws IOException {
+    private boolean hasFingerprints(ManifestTable table, BackupRepository repository)
+            throws IOException, RejectedRequestException {
         try {
-            return repository.manifests().metadata(table).fingerprints() > 0;
+            return repository.files().metadata(table).fingerprints() > 0;
         } catch (BadManifestException e) {
             return false; // The rehearsal finds and records the damage.
         }

@@ -56,12 +56,13 @@ public final class RestorePlanner {
      *
      * @param depth of the checks; a real restore uses {@link DryRun#METADATA}
      * @throws RejectedRequestException if the backup or a table does not exist, a table is in conflict, the backup is damaged or of another
-     *     product, or there is no space
+     *     product, this node lacks its key, or there is no space
      * @throws IOException if the store fails, or has archived files of the requested tables
      * @throws Exception if the host fails
      */
     public RestorePlan plan(RestoreId id, RestoreRequest request, DryRun depth) throws Exception {
         Manifest manifest = manifest(request);
+        repository.files().requireKey(manifest.recipients());
         List<ManifestTable> requested = requested(request, manifest);
         requireRenamed(request, requested);
         List<PlannedTable> tables = targets(request, requested);
@@ -243,7 +244,7 @@ public final class RestorePlanner {
     private void requireMetadata(RestoreRequest request, ManifestTable table)
             throws IOException, RejectedRequestException {
         try {
-            repository.manifests().metadata(table);
+            repository.files().metadata(table);
         } catch (BadManifestException e) {
             throw damaged(request, table.metadata().orElseThrow(), String.valueOf(e.getMessage()));
         }

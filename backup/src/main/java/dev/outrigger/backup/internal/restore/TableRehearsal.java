@@ -83,7 +83,7 @@ public final class TableRehearsal {
 
     private boolean rehearse(ManifestTable table, List<ManifestShard> shards) throws Exception {
         context.priority().throwIfRestoring();
-        TableMetadata metadata = repository.manifests().metadata(table);
+        TableMetadata metadata = repository.files().metadata(table);
         Set<Integer> ids = shards.stream().map(ManifestShard::id).collect(Collectors.toSet());
         List<ShardDescription> descriptions = metadata.shards().stream()
                 .filter(shard -> ids.contains(shard.id()))

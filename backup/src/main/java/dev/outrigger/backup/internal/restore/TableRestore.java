@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.restore;
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -99,12 +100,15 @@ public final class TableRestore {
 
     private void fetch(
             ShardDownload download, Location location, BackupTable source, ManifestShard shard, Path directory)
-            throws IOException, InterruptedException, BadManifestException {
+            throws IOException, InterruptedException, BadManifestException, RejectedRequestException {
         try {
             download.fetch(source.name(), shard, ArchiveDestination.directory(directory));
         } catch (BadManifestException | CorruptArchiveException e) {
             context.damageListener().damaged(location, source.backup(), shard.file(), String.valueOf(e.getMessage()));
-            String file = e instanceof CorruptArchiveException ? shard.file().name() + ": " : "";
+            String file =
+                    String.valueOf(e.getMessage()).contains(shard.file().name().value())
+                            ? ""
+                            : shard.file().name() + ": ";
             throw new CorruptArchiveException("the backup is damaged, so use another one: " + file + e.getMessage(), e);
         }
     }

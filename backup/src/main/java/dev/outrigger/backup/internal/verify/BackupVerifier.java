@@ -19,7 +19,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -83,11 +85,20 @@ public final class BackupVerifier {
         verification.requireExists(id);
         List<VerificationName> earlier = repository.verifications().of(id);
         VerificationResult result = verification.run(id);
+        Map<VerificationName, VerificationResult> standing =
+                result.decrypted() ? Map.of() : damageFoundWithKey(earlier);
+        if (result.isFine() && !standing.isEmpty()) {
+            control.log("backup " + id
+                    + " has the right hashes, but stays damaged until a node with its key has verified it");
+            return new Verified(standing.values().iterator().next(), false, true);
+        }
         if (!result.isFine()) {
             logDamage(result);
         }
         boolean knownBefore = earlier.stream().anyMatch(name -> !name.outcome().isFine());
-        return new Verified(result, !result.isFine() && !knownBefore, store(result, result.outcome(), earlier));
+        List<VerificationName> replaceable =
+                earlier.stream().filter(name -> !standing.containsKey(name)).toList();
+        return new Verified(result, !result.isFine() && !knownBefore, store(result, result.outcome(), replaceable));
     }
 
     /**
@@ -193,10 +204,28 @@ public final class BackupVerifier {
         }
     }
 
+    /** Such damage may be in a file that has the right hash. So only a node with a key can tell that it is gone. */
+    private Map<VerificationName, VerificationResult> damageFoundWithKey(List<VerificationName> results)
+            throws IOException {
+        Map<VerificationName, VerificationResult> damage = new LinkedHashMap<>();
+        for (VerificationName name : results) {
+            if (name.outcome() == Outcome.DAMAGED) {
+                repository
+                        .verifications()
+                        .read(name)
+                        .map(VerificationRecord::result)
+                        .filter(VerificationResult::decrypted)
+                        .ifPresent(result -> damage.put(name, result));
+            }
+        }
+        return damage;
+    }
+
     private static boolean isReplaced(Outcome earlier, Outcome latest) {
         return switch (latest) {
             // A node that cannot read the manifest has read no other file.
             case UNREADABLE -> earlier == Outcome.UNREADABLE;
+            case VERIFIED_STORED -> earlier != Outcome.VERIFIED && earlier != Outcome.VERIFIED_BY_RESTORE;
             // To read a backup proves less than to restore it.
             case VERIFIED -> earlier != Outcome.VERIFIED_BY_RESTORE;
             case VERIFIED_BY_RESTORE, DAMAGED -> true;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.verify;
 
+import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
@@ -12,6 +13,7 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.DataFiles;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationResult;
@@ -24,11 +26,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
  * Reads every byte of a backup, as a restore does. Checks that every file exists with the expected length and hash, and that every archive
- * is readable and contains exactly the expected files.
+ * is readable and contains exactly the expected files. Without the key of an encrypted backup, it checks only lengths and hashes.
  *
  * <p>Damage is a result, not an exception. Changes nothing. Used by one thread; several threads read archives.
  */
@@ -38,6 +43,8 @@ public final class Verification {
     private final BackupRepository repository;
     private final JobControl control;
     private final StoredManifests manifests;
+    private final DataFiles files;
+    private final Throttle throttle;
     private final ShardDownload download;
 
     public Verification(BackupContext context, BackupRepository repository, JobControl control) {
@@ -50,6 +57,8 @@ public final class Verification {
         this.repository = repository;
         this.control = control;
         this.manifests = repository.manifests();
+        this.files = repository.files();
+        this.throttle = throttle;
         this.download = new ShardDownload(repository, throttle, control);
     }
 
@@ -64,8 +73,9 @@ public final class Verification {
         try {
             Manifest manifest = manifests.backup(id).orElseThrow(() -> RejectedRequestException.noBackup(id));
             List<DamagedFile> damaged = read(manifest, BackupPart.of(manifest), PartReceiver.NONE);
-            return VerificationResult.of(
+            VerificationResult result = VerificationResult.of(
                     id, manifest.token(), (int) manifest.files().count(), damaged);
+            return files.canRead(manifest.recipients()) ? result : result.ofStoredBytes();
         } catch (BadManifestException e) {
             return VerificationResult.ofCorruptManifest(id, String.valueOf(e.getMessage()));
         }
@@ -104,7 +114,7 @@ public final class Verification {
     }
 
     /**
-     * Verifies some parts of a backup, and passes their content on. A damaged part costs only itself.
+     * Verifies some parts of a backup, and passes their content on if this node has the key. A damaged part costs only itself.
      *
      * @return the damaged files, in the order of the parts
      * @throws RejectedRequestException with {@code NOT_FOUND} if the backup is deleted meanwhile
@@ -133,14 +143,12 @@ public final class Verification {
     }
 
     private Optional<DamagedFile> verify(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, RejectedRequestException {
         control.throwIfStopped();
         Optional<DamagedFile> damage;
         try {
-            damage = part.shard().isEmpty()
-                    ? verifyMetadata(part, receiver)
-                    : verifyShard(part, found, receiver)
-                            .map(damaged -> damaged.withShardName(part.shard().flatMap(ManifestShard::name)));
+            damage = findDamage(part, found, receiver)
+                    .map(damaged -> damaged.withShardName(part.shard().flatMap(ManifestShard::name)));
         } catch (StoreException e) {
             receiver.unread(part, e);
             return Optional.empty();
@@ -149,9 +157,42 @@ public final class Verification {
         return damage;
     }
 
-    private Optional<DamagedFile> verifyMetadata(BackupPart part, PartReceiver receiver) throws IOException {
+    private Optional<DamagedFile> findDamage(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
+            throws IOException, InterruptedException, RejectedRequestException {
+        if (!files.canRead(part.file().recipients())) {
+            return verifyStored(part, found);
+        }
+        return part.shard().isEmpty() ? verifyMetadata(part, receiver) : verifyShard(part, found, receiver);
+    }
+
+    private Optional<DamagedFile> verifyStored(BackupPart part, Optional<StoredObject> found)
+            throws IOException, InterruptedException {
+        BackupFile file = part.file();
+        Optional<DamagedFile> damage = checkSize(file, found);
+        if (damage.isEmpty()
+                && !files.matchesHash(file, new TransferControl(throttle, progressOf(part), control::throwIfStopped))) {
+            damage = Optional.of(damagedFile(file.name(), BackupFile.differs(file.name())));
+        }
+        part.shard().ifPresent(shard -> control.shardDone());
+        return damage;
+    }
+
+    /** Returns a listener of stored bytes. The progress of a job counts bytes before compression. */
+    private LongConsumer progressOf(BackupPart part) {
+        long raw = part.shard().map(ManifestShard::rawBytes).orElse(0L);
+        AtomicLong read = new AtomicLong();
+        LongUnaryOperator scaled =
+                stored -> Math.round(Math.min(1, (double) stored / part.file().bytes()) * raw);
+        return bytes -> {
+            long before = read.getAndAdd(bytes);
+            control.transferred(scaled.applyAsLong(before + bytes) - scaled.applyAsLong(before));
+        };
+    }
+
+    private Optional<DamagedFile> verifyMetadata(BackupPart part, PartReceiver receiver)
+            throws IOException, RejectedRequestException {
         try {
-            receiver.metadata(manifests.metadata(part.table()));
+            receiver.metadata(files.metadata(part.table()));
             return Optional.empty();
         } catch (BadManifestException e) {
             return Optional.of(damagedFile(part.file().name(), String.valueOf(e.getMessage())));
@@ -159,7 +200,7 @@ public final class Verification {
     }
 
     private Optional<DamagedFile> verifyShard(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, RejectedRequestException {
         Optional<DamagedFile> damage = checkSize(part.file(), found);
         if (damage.isPresent()) {
             control.shardDone();

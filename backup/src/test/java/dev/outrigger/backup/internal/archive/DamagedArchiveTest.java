@@ -169,7 +169,7 @@ class DamagedArchiveTest {
     }
 
     private void read(InputStream in, ArchiveSummary expected, TransferControl pacing) throws Exception {
-        ShardArchiveReader.read(in, expected, ArchiveDestination.discarding(), pacing);
+        ShardArchiveReader.read(in, stored -> stored, expected, ArchiveDestination.discarding(), pacing);
     }
 
     /** Returns its content, and then fails instead of ending. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.testing.StressRun;
 import java.io.ByteArrayInputStream;
@@ -61,12 +62,13 @@ class ManyFilesTest {
             long begin = System.nanoTime();
             ArchiveSummary summary;
             try (OutputStream out = Files.newOutputStream(archive)) {
-                summary = new ShardArchiveWriter(Compression.DEFAULT, TransferControl.NONE)
+                summary = new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
                         .write(out, TestArchive.HEADER, files);
             }
             long written = System.nanoTime();
             try (InputStream in = Files.newInputStream(archive)) {
-                ShardArchiveReader.read(in, summary, ArchiveDestination.discarding(), TransferControl.NONE);
+                ShardArchiveReader.read(
+                        in, stored -> stored, summary, ArchiveDestination.discarding(), TransferControl.NONE);
             }
             StressRun.print(files.size() + " files written in "
                     + Duration.ofNanos(written - begin).toMillis() + " ms, read in "

@@ -12,6 +12,7 @@ import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.archive.tar.EntryName;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
@@ -169,8 +170,8 @@ class ShardArchiveTest {
         ArchiveHeader header = new ArchiveHeader(
                 "p", "1", Instant.EPOCH, "n", new TableName("t"), ShardDescription.of(Integer.MAX_VALUE));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ArchiveSummary summary =
-                new ShardArchiveWriter(Compression.DEFAULT, TransferControl.NONE).write(out, header, List.of());
+        ArchiveSummary summary = new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
+                .write(out, header, List.of());
 
         assertThat(new TestArchive(out.toByteArray(), summary).verify()).isEqualTo(header);
     }
@@ -308,7 +309,7 @@ class ShardArchiveTest {
                 reportingTo(asked -> endWhenNoneIsLeft(left.addAndGet(-asked))), moved -> {}, () -> {});
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, pacing)
+        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, pacing)
                         .write(out, HEADER, List.of(new ShardFile("big", bytes, Zeros::new))))
                 .isInstanceOf(CancellationException.class);
 
@@ -348,7 +349,8 @@ class ShardArchiveTest {
         ShardFile[] files = {file("a", 3_000_000), file("b", 0), file("c", 10)};
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        ArchiveSummary summary = new ShardArchiveWriter(Compression.DEFAULT, pacing).write(out, HEADER, List.of(files));
+        ArchiveSummary summary =
+                new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, pacing).write(out, HEADER, List.of(files));
 
         assertThat(moved).hasValue(3_000_010);
         assertThat(asked).allSatisfy(bytes -> assertThat(bytes).isBetween(0, 1 << 20));
@@ -357,7 +359,11 @@ class ShardArchiveTest {
         moved.set(0);
         asked.clear();
         ShardArchiveReader.read(
-                new ByteArrayInputStream(out.toByteArray()), summary, ArchiveDestination.directory(directory), pacing);
+                new ByteArrayInputStream(out.toByteArray()),
+                stored -> stored,
+                summary,
+                ArchiveDestination.directory(directory),
+                pacing);
 
         assertThat(moved).hasValue(summary.rawBytes());
         assertThat(asked).allSatisfy(bytes -> assertThat(bytes).isBetween(0, 1 << 20));
@@ -374,6 +380,7 @@ class ShardArchiveTest {
 
         new ShardArchiveWriter(
                         Compression.DEFAULT,
+                        Recipients.NONE,
                         new TransferControl(throttle, bytes -> order.add("moved " + bytes), () -> {}))
                 .write(new ByteArrayOutputStream(), HEADER, List.of(file));
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.internal.archive.tar.Compression;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.ByteArrayInputStream;
@@ -138,7 +139,7 @@ class ShardArchiveWriterTest {
             }
         };
 
-        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, TransferControl.NONE)
+        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
                         .write(full, HEADER, List.of(file("a", 2_000_000))))
                 .isInstanceOf(IOException.class)
                 .hasMessage("no space");
@@ -155,7 +156,7 @@ class ShardArchiveWriterTest {
             }
         };
 
-        new ShardArchiveWriter(Compression.DEFAULT, TransferControl.NONE)
+        new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
                 .write(watched, HEADER, List.of(file("a", 10)));
 
         assertThat(closed).hasValue(0);
@@ -171,7 +172,7 @@ class ShardArchiveWriterTest {
             }
         });
 
-        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT.withWorkers(2), pacing)
+        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT.withWorkers(2), Recipients.NONE, pacing)
                         .write(out, HEADER, List.of(file("a", 2_000_000))))
                 .isInstanceOf(CancellationException.class)
                 .hasMessage("enough");
@@ -190,7 +191,7 @@ class ShardArchiveWriterTest {
                 bytes -> {},
                 () -> {});
 
-        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, pacing)
+        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, pacing)
                         .write(out, HEADER, List.of(file("a", 2_000_000))))
                 .isInstanceOf(InterruptedException.class);
         assertThat(pieces).hasValue(10);
@@ -203,7 +204,7 @@ class ShardArchiveWriterTest {
         TransferControl pacing =
                 new TransferControl(reportingTo(bytes -> Thread.currentThread().interrupt()), bytes -> {}, () -> {});
 
-        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, pacing)
+        assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, pacing)
                         .write(
                                 out,
                                 HEADER,
@@ -214,7 +215,8 @@ class ShardArchiveWriterTest {
     }
 
     private void write(ShardFile... files) throws Exception {
-        new ShardArchiveWriter(Compression.DEFAULT, TransferControl.NONE).write(out, HEADER, List.of(files));
+        new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
+                .write(out, HEADER, List.of(files));
     }
 
     /** Returns a few bytes at a time. */

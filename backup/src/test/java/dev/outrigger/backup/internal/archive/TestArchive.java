@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.archive;
 
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.tar.Compression;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
@@ -31,8 +32,8 @@ record TestArchive(byte[] bytes, ArchiveSummary expected) {
 
     static TestArchive of(Compression compression, ShardFile... files) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ArchiveSummary summary =
-                new ShardArchiveWriter(compression, TransferControl.NONE).write(out, HEADER, List.of(files));
+        ArchiveSummary summary = new ShardArchiveWriter(compression, Recipients.NONE, TransferControl.NONE)
+                .write(out, HEADER, List.of(files));
         return new TestArchive(out.toByteArray(), summary);
     }
 
@@ -67,6 +68,7 @@ record TestArchive(byte[] bytes, ArchiveSummary expected) {
     }
 
     ArchiveHeader read(ArchiveDestination destination) throws IOException, InterruptedException {
-        return ShardArchiveReader.read(new ByteArrayInputStream(bytes), expected, destination, TransferControl.NONE);
+        return ShardArchiveReader.read(
+                new ByteArrayInputStream(bytes), stored -> stored, expected, destination, TransferControl.NONE);
     }
 }

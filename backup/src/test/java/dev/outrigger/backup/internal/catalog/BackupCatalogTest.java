@@ -12,6 +12,7 @@ import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.deletion.BackupDeletion;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
@@ -40,6 +41,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -68,7 +70,7 @@ class BackupCatalogTest {
     @Test
     void anEmptyLocationHasAnEmptyList() throws Exception {
         assertThat(location.catalog().list(10, Optional.empty()))
-                .isEqualTo(new BackupPage(List.of(), Map.of(), true, Optional.empty()));
+                .isEqualTo(new BackupPage(List.of(), Map.of(), Set.of(), true, Optional.empty()));
     }
 
     @Test
@@ -93,8 +95,8 @@ class BackupCatalogTest {
                         Optional.of(
                                 new BackupOrigin(new WriterName(TestLocation.NODE), 1, Optional.of(TestLocation.RULE))),
                         EntryStatus.PARTIAL,
-                        Optional.empty(),
-                        Optional.empty(),
+                        Recipients.NONE,
+                        BackupEntry.Checks.NONE,
                         OptionalLong.of(bytes),
                         Optional.empty(),
                         Optional.empty()));

@@ -15,13 +15,11 @@ import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
-import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
@@ -255,7 +253,8 @@ final class ClusterBackupFixture {
             if (table.status() != TableStatus.COMPLETED) {
                 continue;
             }
-            List<ShardDescription> described = new StoredManifests(sharedStore, ManifestSigner.NONE)
+            List<ShardDescription> described = TestRepository.repository(sharedStore)
+                    .files()
                     .metadata(table)
                     .shards();
             for (ManifestShard shard : table.shards()) {

@@ -17,6 +17,7 @@ import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
@@ -303,6 +304,7 @@ class ClusterTableBackupTest {
                 LOWER,
                 List.of(0),
                 "",
+                Recipients.NONE,
                 false);
         AssignedShardBackup backup = new AssignedShardBackup(
                 fixture.context(N1),

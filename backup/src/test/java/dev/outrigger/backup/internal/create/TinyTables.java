@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.cluster.ReusableShards;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -139,7 +140,11 @@ final class TinyTables {
     void replaceLock() throws IOException {
         StoredLocks locks = repository(store).locks();
         lockHolder = "paused";
-        locks.replace(ID, locks.heldBy(ID, "token").orElseThrow().withBootId(lockHolder));
+        locks.replace(
+                ID,
+                locks.heldBy(ID, "token")
+                        .orElseThrow()
+                        .takenOverBy(LockRecord.of("token", "", lockHolder, "", Instant.EPOCH, 1, Recipients.NONE)));
     }
 
     List<String> files() throws IOException {

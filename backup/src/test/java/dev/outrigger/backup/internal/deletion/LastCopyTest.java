@@ -146,6 +146,7 @@ class LastCopyTest {
                                 new VerificationResult(
                                         new BackupId("b2"),
                                         Optional.of("token"),
+                                        true,
                                         0,
                                         2,
                                         0,

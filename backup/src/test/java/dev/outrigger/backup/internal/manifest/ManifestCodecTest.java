@@ -103,8 +103,8 @@ class ManifestCodecTest {
                 Stream.of(
                         new Malformed(
                                 "\"min_reader_version\":1",
-                                "\"min_reader_version\":2",
-                                "min_reader_version: 2 (expected: <= 1): the backup was written by a newer version,"
+                                "\"min_reader_version\":3",
+                                "min_reader_version: 3 (expected: <= 2): the backup was written by a newer version,"
                                         + " which is needed to read it"),
                         new Malformed("\"min_reader_version\":1,", "", "min_reader_version: missing"),
                         new Malformed(

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.RuleName;
@@ -55,19 +56,19 @@ final class SampleDocuments {
     static ManifestTable table() {
         return ManifestTable.completed(
                 USERS,
-                new BackupFile(NAMES.metadata(USERS), 10, new Sha256(A)),
+                new BackupFile(NAMES.metadata(USERS), 10, new Sha256(A), Recipients.NONE),
                 List.of(
                         new ManifestShard(
                                 0,
                                 Optional.empty(),
-                                new BackupFile(NAMES.shard(USERS, 0), 20, new Sha256(B)),
+                                new BackupFile(NAMES.shard(USERS, 0), 20, new Sha256(B), Recipients.NONE),
                                 2048,
                                 1,
                                 "n1"),
                         new ManifestShard(
                                 7,
                                 Optional.of("users-7"),
-                                new BackupFile(NAMES.shard(USERS, 7), 30, new Sha256(C)),
+                                new BackupFile(NAMES.shard(USERS, 7), 30, new Sha256(C), Recipients.NONE),
                                 4096,
                                 2,
                                 "n1")));
@@ -87,11 +88,11 @@ final class SampleDocuments {
     }
 
     static LockRecord lock() {
-        return LockRecord.of("t0", "n1", "boot", "j1", Instant.parse("2026-11-01T02:03:04.567Z"), 3)
+        return LockRecord.of("t0", "n1", "boot", "j1", Instant.parse("2026-11-01T02:03:04.567Z"), 3, Recipients.NONE)
                 .with(
                         List.of(
-                                new LockRecord.LockedTable(USERS, List.of(0, 7), ""),
-                                new LockRecord.LockedTable(LOST, List.of(1), "")),
+                                new LockRecord.LockedTable(USERS, List.of(0, 7), "", false),
+                                new LockRecord.LockedTable(LOST, List.of(1), "", false)),
                         List.of(table()));
     }
 

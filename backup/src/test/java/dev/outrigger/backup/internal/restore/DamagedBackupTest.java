@@ -10,6 +10,7 @@ import dev.outrigger.backup.StoredBackup;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
@@ -277,7 +278,8 @@ class DamagedBackupTest {
                             new BackupFile(
                                     right.file().name(),
                                     wrong.file().bytes(),
-                                    wrong.file().sha256()),
+                                    wrong.file().sha256(),
+                                    Recipients.NONE),
                             wrong.rawBytes(),
                             wrong.entries(),
                             wrong.node()));

@@ -181,11 +181,11 @@ class RestorePlannerTest {
 
     @Test
     void aBackupOfANewerVersionIsRejected() throws Exception {
-        edit("\"min_reader_version\":1", "\"min_reader_version\":2");
+        edit("\"min_reader_version\":1", "\"min_reader_version\":3");
         assertRefused(
                 overwrite(),
                 Reason.UNUSABLE,
-                "min_reader_version: 2 (expected: <= 1): the backup was written by a newer version,"
+                "min_reader_version: 3 (expected: <= 2): the backup was written by a newer version,"
                         + " which is needed to read it");
     }
 

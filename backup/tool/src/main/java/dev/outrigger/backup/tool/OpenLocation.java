@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
@@ -76,7 +77,7 @@ final class OpenLocation {
     }
 
     private BackupRepository repository(ManifestSigner signer) throws IOException {
-        return new BackupRepository(location, stores.open(location), signer);
+        return new BackupRepository(location, stores.open(location), signer, Encryption.NONE);
     }
 
     /**

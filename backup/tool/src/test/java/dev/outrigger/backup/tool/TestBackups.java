@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.tar.Compression;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -99,7 +100,8 @@ final class TestBackups {
             ShardDescription shard = ShardDescription.of(written.size()).withName("part-" + written.size());
             ObjectName archive = names.shard(table, shard.id());
             try (OutputStream out = Files.newOutputStream(directory.resolve(archive.value()))) {
-                ArchiveSummary summary = new ShardArchiveWriter(new Compression(1, 0), TransferControl.NONE)
+                ArchiveSummary summary = new ShardArchiveWriter(
+                                new Compression(1, 0), Recipients.NONE, TransferControl.NONE)
                         .write(out, new ArchiveHeader(product, "1.0", time, writer, table, shard), files);
                 written.add(ManifestShard.of(shard, archive, summary, writer));
             }
@@ -108,7 +110,9 @@ final class TestBackups {
         byte[] metadata = new TableMetadata(table, TableDescription.NONE, described).encode();
         Files.write(directory.resolve(names.metadata(table).value()), metadata);
         return ManifestTable.completed(
-                table, new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata)), written);
+                table,
+                new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata), Recipients.NONE),
+                written);
     }
 
     Manifest backup(String id, ManifestTable... tables) throws IOException {

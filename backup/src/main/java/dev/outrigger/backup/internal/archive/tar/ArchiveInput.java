@@ -5,12 +5,13 @@ import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads a tar compressed with zstd.
  *
  * <pre>
- *   in ─► stored: count, hash ─► frames ─► zstd ─► raw: count ─► tar: headers, files
+ *   in ─► stored: count, hash ─► decryption ─► frames ─► zstd ─► raw: count ─► tar: headers, files
  * </pre>
  *
  * <p>Any failure is a {@link CorruptArchiveException}, unless the source stream itself has failed. Not thread-safe. Holds native memory
@@ -24,10 +25,11 @@ public final class ArchiveInput implements AutoCloseable {
     private final RawInput raw;
     private final TarEntries entries;
 
-    public ArchiveInput(InputStream in, ArchiveSummary expected) throws IOException {
+    public ArchiveInput(InputStream in, UnaryOperator<InputStream> decryption, ArchiveSummary expected)
+            throws IOException {
         this.expected = expected;
         stored = new HashedInput(in, expected.bytes());
-        zstd = new ZstdInputStreamNoFinalizer(new FramedInput(stored), RecyclingBufferPool.INSTANCE);
+        zstd = new ZstdInputStreamNoFinalizer(new FramedInput(decryption.apply(stored)), RecyclingBufferPool.INSTANCE);
         raw = new RawInput(zstd, expected.rawBytes());
         entries = new TarEntries(raw);
     }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.archive.tar;
 
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,7 +11,7 @@ import java.io.OutputStream;
  * Writes a tar compressed with zstd.
  *
  * <pre>
- *   headers, files ─► raw ─► framed ─► zstd ─► compressed: count, hash ─► out
+ *   headers, files ─► raw ─► framed ─► zstd ─► age, if there are recipients ─► stored: count, hash ─► out
  * </pre>
  *
  * <p>If zstd uses workers, it splits the work itself, and the archive is one frame.
@@ -30,7 +31,8 @@ public final class ArchiveOutput implements AutoCloseable {
 
     private static final int MAX_BUFFER_BYTES = 128 << 10;
 
-    private final HashedOutput compressed;
+    private final HashedOutput stored;
+    private final OutputStream compressed;
     private final ZstdOutputStreamNoFinalizer zstd;
 
     /** Collects the small parts of the tar, because each call into the compressor is expensive. Large parts are not copied. */
@@ -40,8 +42,10 @@ public final class ArchiveOutput implements AutoCloseable {
     private long rawBytes;
 
     /** @param tarBytes the estimated length of the tar, for the size of the buffers */
-    public ArchiveOutput(OutputStream out, Compression compression, long tarBytes) throws IOException {
-        compressed = new HashedOutput(out);
+    public ArchiveOutput(OutputStream out, Compression compression, Recipients recipients, long tarBytes)
+            throws IOException {
+        stored = new HashedOutput(out);
+        compressed = recipients.encrypt() ? recipients.encrypting(stored) : stored;
         zstd = new ZstdOutputStreamNoFinalizer(compressed, RecyclingBufferPool.INSTANCE);
         try {
             zstd.setLevel(compression.level()).setChecksum(true);
@@ -89,14 +93,15 @@ public final class ArchiveOutput implements AutoCloseable {
         write(TarLayout.end());
         raw.flush();
         zstd.closeWithoutClosingParentStream();
-        compressed.flush();
-        return new ArchiveSummary(compressed.bytes(), compressed.sha256(), rawBytes, entries);
+        compressed.close(); // Does not reach the caller's stream.
+        stored.flush();
+        return new ArchiveSummary(stored.bytes(), stored.sha256(), rawBytes, entries);
     }
 
     /** Releases the native memory. Does not complete an unfinished archive. */
     @Override
     public void close() throws IOException {
-        compressed.abort();
+        stored.abort();
         zstd.closeWithoutClosingParentStream();
     }
 }

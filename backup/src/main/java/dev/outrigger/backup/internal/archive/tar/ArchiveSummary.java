@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 /**
  * The lengths and the hash of an archive. The writer computes them, and the reader compares them.
  *
- * @param bytes the length of the compressed archive
- * @param sha256 of the compressed archive, as 64 lower-case hexadecimal digits
+ * @param bytes the length of the archive as it is stored
+ * @param sha256 of these bytes, as 64 lower-case hexadecimal digits
  * @param rawBytes the length of the tar, with headers, padding and end, as {@code zstd -dc | wc -c} prints it. It limits what a reader
  *     extracts, and is never less than the space that the files need on the disk
  * @param entries the number of files, without the archive's own entries

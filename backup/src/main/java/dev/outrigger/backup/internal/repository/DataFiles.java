@@ -1,0 +1,171 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.archive.tar.Digests;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.encryption.Encryption;
+import dev.outrigger.backup.internal.encryption.Identities;
+import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.manifest.TableMetadata;
+import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The archives and the metadata of tables at one location, and the keys that encrypt them. Safe for use by many threads.
+ *
+ * <p>Whether there is a key follows from the recipients of a file, before it is read. The host is asked for its keys only once, so they cannot
+ * change in between. That is why a missing key never looks like damage, and each failure to decrypt is damage.
+ */
+public final class DataFiles {
+
+    private static final int CHUNK_BYTES = 1 << 18;
+
+    /** More than age adds to the largest metadata. */
+    private static final int MAX_ENCRYPTION_BYTES = 64 << 10;
+
+    private final ObjectStore store;
+    private final Encryption encryption;
+    private @Nullable Identities identities; // guarded by this
+
+    DataFiles(ObjectStore store, Encryption encryption) {
+        this.store = store;
+        this.encryption = encryption;
+    }
+
+    /** Metadata that was just written. */
+    public record Written(BackupFile file, StoredObject stored) {}
+
+    /** Returns to whom new files are encrypted. */
+    public Recipients recipients() {
+        return encryption.recipients();
+    }
+
+    /** Tells whether this node can read the content of files with some recipients. */
+    public boolean canRead(Recipients recipients) {
+        return identities(recipients).canRead(recipients);
+    }
+
+    /** Throws with {@code UNUSABLE} if it cannot. */
+    public void requireKey(Recipients recipients) throws RejectedRequestException {
+        if (!canRead(recipients)) {
+            List<String> own = identities(recipients).recipients();
+            throw new RejectedRequestException(
+                    Reason.UNUSABLE,
+                    "identity: " + (own.isEmpty() ? "none" : "only that of " + String.join(", ", own))
+                            + " (expected: the private key of " + String.join(" or ", recipients.keys())
+                            + ", to which the backup is encrypted). This node cannot restore or rehearse it."
+                            + " Give the node such a key, which is BackupsBuilder.decryptWith() in code");
+        }
+    }
+
+    private synchronized Identities identities(Recipients needed) {
+        if (!needed.encrypt()) {
+            return Identities.NONE;
+        }
+        if (identities == null) {
+            identities = encryption.identities().get();
+        }
+        return identities;
+    }
+
+    /** Returns what turns the stored bytes of a file into its content. */
+    UnaryOperator<InputStream> decryption(BackupFile file) throws RejectedRequestException {
+        requireKey(file.recipients());
+        Identities keys = identities(file.recipients());
+        return stored -> keys.decrypting(stored, file.recipients());
+    }
+
+    /** Writes the metadata of a table under a name that is free. */
+    public Written writeMetadata(ObjectName name, byte[] document) throws IOException {
+        byte[] content = recipients().encrypted(document);
+        return new Written(
+                new BackupFile(name, content.length, Sha256.of(content), recipients()),
+                store.putIfAbsent(name, content));
+    }
+
+    /**
+     * Reads the metadata of a table in a backup.
+     *
+     * @throws RejectedRequestException if this node lacks the key
+     * @throws BadManifestException if the document is missing, or differs from the manifest's hash
+     * @throws IOException if the store fails
+     */
+    public TableMetadata metadata(ManifestTable table)
+            throws IOException, BadManifestException, RejectedRequestException {
+        BackupFile file = table.metadata()
+                .orElseThrow(() -> new BadManifestException("table " + table.name() + " is not in the backup"));
+        UnaryOperator<InputStream> decryption = decryption(file);
+        byte[] stored = store.read(file.name(), TableMetadata.MAX_BYTES + MAX_ENCRYPTION_BYTES)
+                .orElseThrow(() -> new BadManifestException(BackupFile.missing(file.name())));
+        if (!file.matches(stored.length, Sha256.of(stored))) {
+            throw new BadManifestException(BackupFile.differs(file.name()));
+        }
+        TableMetadata metadata = file.recipients().encrypt()
+                ? decrypt(decryption.apply(new ByteArrayInputStream(stored)), file, table.name())
+                : TableMetadata.decode(stored, table.name());
+        boolean same = metadata.shards().stream()
+                .map(ShardDescription::id)
+                .toList()
+                .equals(table.shards().stream().map(ManifestShard::id).toList());
+        if (!same) {
+            throw new BadManifestException("table " + table.name() + ": metadata and manifest differ in their shards");
+        }
+        return metadata;
+    }
+
+    private static TableMetadata decrypt(InputStream content, BackupFile file, TableName table)
+            throws BadManifestException {
+        try {
+            return TableMetadata.decode(content.readAllBytes(), table);
+        } catch (IOException | RuntimeException | BadManifestException e) {
+            throw new BadManifestException(undecryptable(file));
+        }
+    }
+
+    /** Returns the reason for a damaged file that is encrypted. It is stored at the location, so it quotes nothing of the content. */
+    static String undecryptable(BackupFile file) {
+        return "file: " + file.name() + " cannot be decrypted, or is not the one that the manifest vouches for";
+    }
+
+    /** Reads every stored byte of a file, and tells whether it has the expected length and hash. Needs no key. */
+    public boolean matchesHash(BackupFile file, TransferControl transferControl)
+            throws IOException, InterruptedException {
+        Optional<InputStream> found = store.read(file.name());
+        if (found.isEmpty()) {
+            return false;
+        }
+        try (InputStream in = found.get()) {
+            MessageDigest hash = Digests.sha256();
+            long bytes = 0;
+            byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, file.bytes() + 1)];
+            for (int n = in.readNBytes(chunk, 0, chunk.length); n > 0; n = in.readNBytes(chunk, 0, chunk.length)) {
+                transferControl.acquire(n);
+                hash.update(chunk, 0, n);
+                bytes += n;
+                transferControl.reportTransferred(n);
+            }
+            return file.matches(bytes, new Sha256(Digests.hex(hash)));
+        } catch (EOFException e) { // The store gave fewer bytes than the object has.
+            throw StoreException.of(e);
+        }
+    }
+}

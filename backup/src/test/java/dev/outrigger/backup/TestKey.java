@@ -1,0 +1,42 @@
+package dev.outrigger.backup;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
+import dev.outrigger.backup.internal.encryption.Identities;
+import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.secrets.SecretValue;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+
+/** A pair of age keys, made for one run of the tests. */
+public record TestKey(String recipient, String identity) {
+
+    public static final TestKey ONLINE = generate();
+    public static final TestKey OFFLINE = generate();
+    public static final TestKey OTHER = generate();
+
+    private static TestKey generate() {
+        try {
+            KeyPair pair = new X25519KeyPairGenerator().generateKeyPair();
+            return new TestKey(
+                    new String(pair.getPublic().getEncoded(), US_ASCII),
+                    new String(pair.getPrivate().getEncoded(), US_ASCII));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public Recipients recipients() {
+        return Recipients.parse(recipient);
+    }
+
+    public Identities identities() {
+        return Identities.parse(identity);
+    }
+
+    /** Returns the text of a key file, as age-keygen writes it. */
+    public SecretValue file() {
+        return SecretValue.of("# created: 2026-01-01T00:00:00Z\n# public key: " + recipient + "\n" + identity + "\n");
+    }
+}
