@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
+import java.util.List;
 
 /** Writes a backup. The last attempt removes the files. */
 final class BackupJob extends SimulatedJob {
@@ -17,6 +18,9 @@ final class BackupJob extends SimulatedJob {
     private final Simulation simulation;
     private BackupContext process;
     private BackupSnapshots snapshots;
+
+    /** Those of the last attempt. */
+    private List<KeyPair> recipients = List.of();
 
     BackupJob(SimulatedNode node, BackupRequest request, Simulation simulation) {
         super(node, "job-" + request.token());
@@ -31,6 +35,10 @@ final class BackupJob extends SimulatedJob {
 
     @Override
     SimulatedProcess.Work attempt(MemoryStore store, boolean last) {
+        if (process != null && !keys.recipients().equals(recipients)) {
+            simulation.note(this + " continues with other recipients");
+        }
+        recipients = keys.recipients();
         if (inNewProcess) {
             process = node.newProcess();
             snapshots = new BackupSnapshots();
@@ -41,11 +49,19 @@ final class BackupJob extends SimulatedJob {
                         ? ClusterTableBackup.writer(new SimulatedMembers(simulation, node.writer))
                         : new LocalTableWriter(),
                 request,
-                node.repository(store),
+                keys.repository(store),
                 new StoreCapabilities(true, true),
                 id,
                 control());
         return last ? attempt::abort : () -> attempt.run(snapshots);
+    }
+
+    /** The lock may have complete tables now, which a process with other recipients must not use. */
+    @Override
+    void begin(String phase) {
+        if (phase.equals("committing")) {
+            simulation.mayKillForOtherKeys();
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.catalog.BackupPage;
 import dev.outrigger.backup.internal.catalog.EntryStatus;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
@@ -18,6 +19,7 @@ import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Checks the objects at the location after each turn of a process. Remembers every backup that ever existed. */
 final class Checks {
@@ -44,6 +47,7 @@ final class Checks {
 
     private final MemoryStore store;
     private final ManifestCodec codec;
+    private final EncryptionChecks encryption;
     private final List<RestoreJob> restores = new ArrayList<>();
 
     private long changes = -1;
@@ -79,10 +83,14 @@ final class Checks {
 
     private final Set<ObjectName> damagedFiles = new HashSet<>();
 
+    /** A file that a restore has reported as damaged, though it is not. */
+    private Optional<ObjectName> wronglyReported = Optional.empty();
+
     /** The backups that an operator has deleted, whether they had the last copy of a table or not. */
     private final Set<BackupId> deletedAnyway = new HashSet<>();
 
-    Checks(MemoryStore store, ManifestSigner signer) {
+    Checks(MemoryStore store, ManifestSigner signer, EncryptionChecks encryption) {
+        this.encryption = encryption;
         this.store = store;
         this.codec = signer.codec();
     }
@@ -159,6 +167,38 @@ final class Checks {
         damagedFiles.add(file);
     }
 
+    /** Returns the files of a backup that were changed so far. */
+    Set<ObjectName> damagedFiles(BackupId id) {
+        return everCommitted
+                .get(id)
+                .files()
+                .map(BackupFile::name)
+                .filter(damagedFiles::contains)
+                .collect(Collectors.toSet());
+    }
+
+    /** Receives what a restore takes for damage. The next check throws, since a restore may catch what its listener throws. */
+    void reportDamage(BackupId id, ObjectName file) {
+        if (exists(id) && !damagedFiles.contains(file)) {
+            wronglyReported = Optional.of(file);
+        }
+    }
+
+    /**
+     * Checks the result of a verification.
+     *
+     * @param damaged the files that were damaged before it began
+     */
+    void requireResult(VerificationResult result, Set<ObjectName> damaged, NodeKeys keys) {
+        if (result.missing() + result.corrupt() < damaged.size()) {
+            throw new Violation("a verification overlooks damage", damaged);
+        }
+        // A node without the key may report the damage that a node with it has found.
+        if (result.isFine() && result.decrypted() != keys.canRead(everCommitted.get(result.id()))) {
+            throw new Violation("a verification has the wrong depth", result);
+        }
+    }
+
     void allowDeletion(BackupId id) {
         deletedAnyway.add(id);
     }
@@ -169,6 +209,9 @@ final class Checks {
      * @param deleter whose process had its turn
      */
     void check(Deleter deleter) throws IOException {
+        if (wronglyReported.isPresent()) {
+            throw new Violation("a restore takes a good file for damaged", wronglyReported.get());
+        }
         if (store.changes() == changes) {
             return;
         }
@@ -213,6 +256,9 @@ final class Checks {
 
     /** Returns whether the object is a manifest or tombstone. */
     private boolean update(StoredObject object, Deleter deleter) throws IOException {
+        if (!damagedFiles.contains(object.name())) {
+            encryption.requireHidden(object.name());
+        }
         Optional<VerificationName> result = VerificationName.of(object.name());
         if (result.isPresent()) {
             updateResult(result.get());
@@ -236,7 +282,10 @@ final class Checks {
             JsonReader.object(store.read(name.file(), MAX_BYTES).orElseThrow())
                     .objects("findings")
                     .forEach(finding -> files.add(finding.string("file")));
-        } else if (name.outcome() == Outcome.VERIFIED) {
+            if (exists(name.id()) && !files.stream().map(ObjectName::new).allMatch(damagedFiles::contains)) {
+                throw new Violation("a good file is recorded as damaged", files);
+            }
+        } else if (name.outcome().isFine()) {
             everVerified.add(name.id());
         }
         results.put(name, files);
@@ -260,6 +309,7 @@ final class Checks {
             everCommitted.put(now.id(), now);
             committedAt.put(now.id(), written);
             requireContent(now);
+            encryption.requireReadable(now, new BackupNames(now.id()).manifest(), damagedFiles);
         }
         if (!now.status().isBackup() && existed) {
             requireAllowed(before, deleter);
@@ -321,15 +371,18 @@ final class Checks {
     }
 
     /** Checks that a list has exactly the backups that exist. */
-    void requireListed(BackupCatalog catalog) throws IOException {
+    void requireListed(BackupCatalog catalog, NodeKeys keys) throws IOException {
         Knowledge known = knowledge();
         Map<BackupId, Boolean> damaged = new TreeMap<>();
         backups().forEach(backup -> damaged.put(backup.id(), known.isDamaged(backup.id())));
         Map<BackupId, Boolean> listed = new TreeMap<>();
         try {
-            catalog.list(BackupCatalog.MAX_LIMIT, Optional.empty())
-                    .backups()
-                    .forEach(entry -> listed.put(entry.id(), entry.status() == EntryStatus.DAMAGED));
+            BackupPage page = catalog.list(BackupCatalog.MAX_LIMIT, Optional.empty());
+            page.backups().forEach(entry -> listed.put(entry.id(), entry.status() == EntryStatus.DAMAGED));
+            if (backups().stream()
+                    .anyMatch(backup -> page.keyMissing().contains(backup.id()) == keys.canRead(backup))) {
+                throw new Violation("the list is wrong about missing keys", page.keyMissing() + " " + keys);
+            }
         } catch (RejectedRequestException e) {
             throw new IllegalStateException(e);
         }

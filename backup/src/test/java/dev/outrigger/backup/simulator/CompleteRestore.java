@@ -1,7 +1,5 @@
 package dev.outrigger.backup.simulator;
 
-import static dev.outrigger.backup.TestRepository.repository;
-
 import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.TestTables;
@@ -9,6 +7,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.DryRun;
 import dev.outrigger.backup.internal.restore.RestoreJob;
 import dev.outrigger.backup.internal.restore.RestoreMode;
@@ -19,7 +18,6 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,11 +36,11 @@ final class CompleteRestore {
      * @param tables that are undamaged in the backup
      * @param source the tables of the writer
      */
-    static void check(Manifest backup, List<TableName> tables, SimulatedTables source, ObjectStore store)
+    static void check(Manifest backup, List<TableName> tables, SimulatedTables source, BackupRepository repository)
             throws IOException {
         Path directory = TestFiles.directoryInMemory("simulator");
         try {
-            restore(backup, tables, source, store, new TestTables(directory));
+            restore(backup, tables, source, repository, new TestTables(directory));
         } catch (Exception e) {
             throw new Violation("a backup cannot be restored", backup.id() + ": " + e);
         } finally {
@@ -51,7 +49,11 @@ final class CompleteRestore {
     }
 
     private static void restore(
-            Manifest backup, List<TableName> tables, SimulatedTables source, ObjectStore store, TestTables target)
+            Manifest backup,
+            List<TableName> tables,
+            SimulatedTables source,
+            BackupRepository repository,
+            TestTables target)
             throws Exception {
         MemoryPlanStore plans = new MemoryPlanStore();
         RestoreContext context = new RestoreContext(
@@ -67,9 +69,9 @@ final class CompleteRestore {
         RestoreRequest request = new RestoreRequest(
                 backup.id(), Location.parse(backup.location()), tables, RestoreMode.FAIL_IF_EXISTS, Map.of());
         new RestorePlans(plans)
-                .create(new RestorePlanner(context, repository(store), (table, shard) -> true)
+                .create(new RestorePlanner(context, repository, (table, shard) -> true)
                         .plan(ID, request, DryRun.METADATA));
-        new RestoreJob(context, ID, location -> repository(store)).run(JobControl.NONE);
+        new RestoreJob(context, ID, location -> repository).run(JobControl.NONE);
         for (TableName table : tables) {
             requireContents(backup, table, source, target);
         }

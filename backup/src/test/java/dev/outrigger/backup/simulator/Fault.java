@@ -35,6 +35,8 @@ enum Fault {
     FOUND_DAMAGE,
     /** A user cancels a backup or a restore. */
     CANCELED_JOB,
+    /** Some nodes get other recipients, other private keys or another signing key, or encryption is switched on or off. */
+    CHANGED_KEYS,
     /** The clock of a node, or of the store, jumps by up to a year in either direction. */
     CLOCK_JUMP;
 

@@ -40,7 +40,7 @@ record Knowledge(
     }
 
     boolean isVerified(BackupId id) {
-        return has(id, Outcome.VERIFIED);
+        return has(id, Outcome.VERIFIED) || has(id, Outcome.VERIFIED_STORED);
     }
 
     private boolean has(BackupId id, Outcome outcome) {

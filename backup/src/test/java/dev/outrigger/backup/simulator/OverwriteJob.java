@@ -44,6 +44,7 @@ final class OverwriteJob extends SimulatedJob {
     private final Manifest backup;
     private final RestoreId restore;
     private final Simulation simulation;
+    private final Checks checks;
     private final int outage;
     private final MemoryPlanStore plans = new MemoryPlanStore();
     private final Path volume = TestFiles.directoryInMemory("simulator");
@@ -52,10 +53,12 @@ final class OverwriteJob extends SimulatedJob {
     private int failingFor;
 
     /** @param outage how many calls the host refuses after one has failed */
-    OverwriteJob(SimulatedNode node, Manifest backup, int outage, Simulation simulation) throws IOException {
+    OverwriteJob(SimulatedNode node, Manifest backup, int outage, Simulation simulation, Checks checks)
+            throws IOException {
         super(node, "overwrite-" + node.newProcess().newToken());
         this.backup = backup;
         this.restore = new RestoreId(id);
+        this.checks = checks;
         this.outage = outage;
         this.simulation = simulation;
     }
@@ -69,10 +72,12 @@ final class OverwriteJob extends SimulatedJob {
                 backup.id(), Location.parse(backup.location()), List.of(), RestoreMode.OVERWRITE, Map.of());
         try {
             new RestorePlans(plans)
-                    .create(new RestorePlanner(context, node.repository(place), (table, shard) -> true)
+                    .create(new RestorePlanner(context, keys.repository(place), (table, shard) -> true)
                             .plan(restore, request, DryRun.METADATA));
+            keys.requireKey(backup);
             return true;
         } catch (RejectedRequestException e) {
+            keys.requireExplained(backup, e);
             end();
             return false;
         } catch (Exception e) {
@@ -87,7 +92,7 @@ final class OverwriteJob extends SimulatedJob {
                 store,
                 Throttle.NONE,
                 1,
-                (location, damaged, file, reason) -> {},
+                (location, damaged, file, reason) -> checks.reportDamage(damaged, file.name()),
                 new RestorePriority());
     }
 
@@ -97,7 +102,7 @@ final class OverwriteJob extends SimulatedJob {
         tables.setListener(new Steps(true));
         MemoryPlanStore client = plans.newClient();
         client.setListener(new Steps(false));
-        RestoreJob job = new RestoreJob(context(tables, client), restore, location -> node.repository(store));
+        RestoreJob job = new RestoreJob(context(tables, client), restore, location -> keys.repository(store));
         return () -> {
             if (plans.read(restore).isPresent()) {
                 if (isCanceled() && inNewProcess && isUnrecorded()) {
@@ -206,7 +211,7 @@ final class OverwriteJob extends SimulatedJob {
             TestTables tables = new TestTables(volume);
             if (plans.read(restore).isPresent()) {
                 requireTables(
-                        new RestoreJob(context(tables, plans), restore, location -> node.repository(new MemoryStore()))
+                        new RestoreJob(context(tables, plans), restore, location -> keys.repository(new MemoryStore()))
                                 .abort("the job has ended"));
             }
             Map<?, ?> settled = tables.contents();

@@ -73,7 +73,7 @@ final class RehearsalJob extends RestoreJob {
                 new MemoryPlanStore(),
                 Throttle.NONE,
                 1,
-                (location, damaged, file, reason) -> {},
+                (location, damaged, file, reason) -> checks.reportDamage(damaged, file.name()),
                 new RestorePriority());
         for (ManifestTable table : backup.tables()) {
             if (table.status() == TableStatus.COMPLETED) {
@@ -81,7 +81,7 @@ final class RehearsalJob extends RestoreJob {
                 rehearse(
                         backup,
                         table,
-                        new TableRehearsal(context, id, source, node.repository(store), JobControl.NONE));
+                        new TableRehearsal(context, id, source, keys.repository(store), JobControl.NONE));
             }
         }
     }
@@ -91,11 +91,13 @@ final class RehearsalJob extends RestoreJob {
         try {
             rehearsal.run(table, table.shards());
         } catch (RejectedRequestException e) {
-            if (checks.undamagedTables(backup).contains(table.name())) {
+            keys.requireExplained(backup, e);
+            if (keys.canRead(backup) && checks.undamagedTables(backup).contains(table.name())) {
                 throw new Violation("the rehearsal of a good table fails", backup.id() + ": " + e.getMessage());
             }
             throw e;
         }
+        keys.requireKey(backup);
         if (!removalFailed) {
             requireNoLeftovers();
         }

@@ -55,7 +55,7 @@ class RestoreJob extends SimulatedJob {
         BackupMarkers markers = new BackupMarkers(store);
         markers.write(marker);
         stopDeletions(markers);
-        Optional<Manifest> backup = new StoredManifests(store, node.signer)
+        Optional<Manifest> backup = new StoredManifests(store, keys.signer())
                 .read(marker.name().id())
                 .filter(manifest -> manifest.status().isBackup());
         if (backup.isPresent() && !settled) {

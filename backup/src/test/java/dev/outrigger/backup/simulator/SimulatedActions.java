@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.deletion.MarkerCleanup;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.retention.DroppedTables;
 import dev.outrigger.backup.internal.verify.BackupVerifier;
 import dev.outrigger.backup.spi.TableName;
@@ -61,16 +62,21 @@ final class SimulatedActions {
 
     /** Checks the list of backups, and sometimes restores a backup of this writer to the end. */
     private void list(SimulatedNode node) throws IOException {
-        checks.requireListed(new BackupCatalog(
-                node.newProcess(), Optional.of(node.writer.rule()), node.repository(place), node.cache));
+        checks.requireListed(
+                new BackupCatalog(
+                        node.newProcess(), Optional.of(node.writer.rule()), node.keys.repository(place), node.cache),
+                node.keys);
         List<Manifest> own = checks.backups().stream()
                 .filter(backup -> backup.origin().orElseThrow().writer().equals(node.writer.name()))
                 .toList();
-        if (choices.oneIn(50) && !own.isEmpty()) {
+        if (choices.oneIn(simulation.keys().areUsed() ? 10 : 50) && !own.isEmpty()) {
             Manifest backup = choices.pick(own);
             List<TableName> undamaged = checks.undamagedTables(backup);
             if (!undamaged.isEmpty()) {
-                CompleteRestore.check(backup, undamaged, node.writer.tables(), place);
+                NodeKeys keys = node.keys.canRead(backup)
+                        ? node.keys
+                        : simulation.keys().all();
+                CompleteRestore.check(backup, undamaged, node.writer.tables(), keys.repository(place));
             }
         }
     }
@@ -84,7 +90,7 @@ final class SimulatedActions {
                 case 0, 1 -> verify(node, id);
                 case 2 -> delete(node, id);
                 case 3 -> restore(new RehearsalJob(node, id, node.newProcess().newToken(), simulation, checks));
-                case 4 -> overwrite(new OverwriteJob(node, backup, choices.next(3), simulation));
+                case 4 -> overwrite(new OverwriteJob(node, backup, choices.next(3), simulation, checks));
                 default -> restore(new RestoreJob(node, id, node.newProcess().newToken()));
             }
         }
@@ -100,6 +106,9 @@ final class SimulatedActions {
                     TABLES.stream().filter(table -> !existing.contains(table)).toList();
             TableName table = choices.pick(missing.isEmpty() || choices.oneIn(2) ? TABLES : missing);
             node.writer.tables().put(table, table + ", " + ++names);
+            if (simulation.keys().areUsed() && choices.oneIn(4)) { // The error must not reach the location.
+                node.writer.tables().makeUnreadable(table);
+            }
         }
     }
 
@@ -109,14 +118,10 @@ final class SimulatedActions {
         SimulatedTables tables = node.writer.tables();
         tables.drop(table);
         BackupContext context = node.newProcess();
-        simulation.start(node, "declare " + table + " dropped", Deleter.OF_OTHERS, store -> {
+        simulation.start(node, "declare " + table + " dropped", Deleter.OF_OTHERS, repository -> {
             AtomicInteger number = new AtomicInteger();
             List<BackupId> copies = DroppedTables.add(
-                    context,
-                    node.repository(store),
-                    node.writer.name(),
-                    table,
-                    () -> number.set(tables.requireDropped(table)));
+                    context, repository, node.writer.name(), table, () -> number.set(tables.requireDropped(table)));
             checks.requireDropped(table, copies, number.get());
         });
     }
@@ -124,8 +129,8 @@ final class SimulatedActions {
     private void withdraw(SimulatedNode node) {
         TableName table = choices.pick(TABLES);
         Set<ObjectName> declarations = checks.dropped().declarations(node.writer.name(), table);
-        simulation.start(node, "withdraw that " + table + " was dropped", Deleter.OF_OTHERS, store -> {
-            DroppedTables.remove(node.repository(store), node.writer.name(), List.of(table));
+        simulation.start(node, "withdraw that " + table + " was dropped", Deleter.OF_OTHERS, repository -> {
+            DroppedTables.remove(repository, node.writer.name(), List.of(table));
             for (ObjectName declaration : declarations) {
                 if (place.stat(declaration).isPresent()) {
                     throw new Violation("a table still counts as dropped", declaration);
@@ -148,9 +153,9 @@ final class SimulatedActions {
     /** Deletes what the rule of the node does not keep, and collects garbage. */
     void collect(SimulatedNode node) {
         BackupContext context = node.newProcess();
-        simulation.start(node, "collect garbage", Deleter.rule(node.writer, checks.knowledge()), store -> {
-            new BackupExpiration(context, node.repository(store), logging()).run(Optional.of(node.writer.rule()));
-            collect(node, context, store, Optional.empty());
+        simulation.start(node, "collect garbage", Deleter.rule(node.writer, checks.knowledge()), repository -> {
+            new BackupExpiration(context, repository, logging()).run(Optional.of(node.writer.rule()));
+            collect(node, context, repository, Optional.empty());
         });
     }
 
@@ -171,14 +176,13 @@ final class SimulatedActions {
                 node,
                 "abort " + unfinished,
                 Deleter.OF_OTHERS,
-                store -> collect(node, context, store, Optional.of(unfinished)));
+                repository -> collect(node, context, repository, Optional.of(unfinished)));
     }
 
     private static void collect(
-            SimulatedNode node, BackupContext context, MemoryStore store, Optional<BackupId> unfinished)
+            SimulatedNode node, BackupContext context, BackupRepository repository, Optional<BackupId> unfinished)
             throws IOException {
-        new GarbageCollection(context, node.repository(store), node.tombstones, node::stateOf, JobControl.NONE)
-                .run(unfinished);
+        new GarbageCollection(context, repository, node.tombstones, node::stateOf, JobControl.NONE).run(unfinished);
     }
 
     /** Completes deletions, whoever has begun them. */
@@ -188,7 +192,7 @@ final class SimulatedActions {
                 node,
                 "collect markers",
                 Deleter.OF_OTHERS,
-                store -> new MarkerCleanup(context, node.repository(store), node::hasEnded, JobControl.NONE).run());
+                repository -> new MarkerCleanup(context, repository, node::hasEnded, JobControl.NONE).run());
     }
 
     private void restore(RestoreJob job) {
@@ -204,11 +208,12 @@ final class SimulatedActions {
 
     void verify(SimulatedNode node, BackupId id) {
         BackupContext context = node.newProcess();
-        simulation.start(
-                node,
-                "verify " + id,
-                Deleter.OF_OTHERS,
-                store -> new BackupVerifier(context, node.repository(store), JobControl.NONE).verify(id));
+        NodeKeys keys = node.keys;
+        Set<ObjectName> damaged = checks.damagedFiles(id);
+        simulation.start(node, "verify " + id, Deleter.OF_OTHERS, repository -> {
+            BackupVerifier verifier = new BackupVerifier(context, repository, JobControl.NONE);
+            checks.requireResult(verifier.verify(id).result(), damaged, keys);
+        });
     }
 
     private void delete(SimulatedNode node, BackupId id) {
@@ -218,8 +223,11 @@ final class SimulatedActions {
             checks.allowDeletion(id);
         }
         simulation.start(
-                node, "delete " + id + (last ? " in any case" : ""), Deleter.operator(checks.knowledge()), store -> {
-                    BackupDeletion deletion = new BackupDeletion(context, node.repository(store));
+                node,
+                "delete " + id + (last ? " in any case" : ""),
+                Deleter.operator(checks.knowledge()),
+                repository -> {
+                    BackupDeletion deletion = new BackupDeletion(context, repository);
                     deletion.begin(id, last);
                     deletion.finish(id, JobControl.NONE);
                 });
@@ -236,7 +244,7 @@ final class SimulatedActions {
                         node,
                         "delete backups of " + writer,
                         Deleter.operator(checks.knowledge()),
-                        store -> new BackupExpiration(context, node.repository(store), logging())
+                        repository -> new BackupExpiration(context, repository, logging())
                                 .run(new BackupSelection(writer, Optional.empty(), Optional.empty(), false))));
     }
 }

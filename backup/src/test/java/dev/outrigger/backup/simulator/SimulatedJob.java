@@ -17,7 +17,11 @@ abstract class SimulatedJob {
     /** Whether the next attempt is the first one in its process. */
     boolean inNewProcess = true;
 
+    /** The keys of the process that makes the present attempt. */
+    NodeKeys keys;
+
     SimulatedJob(SimulatedNode node, String id) {
+        this.keys = node.keys;
         this.node = node;
         this.id = id;
         node.begin(id);
@@ -26,6 +30,9 @@ abstract class SimulatedJob {
     /** Returns the work of the next attempt. */
     final SimulatedProcess.Work nextAttempt(MemoryStore store) {
         attempts++;
+        if (inNewProcess) {
+            keys = node.keys;
+        }
         return attempt(store, attempts == MAX_ATTEMPTS);
     }
 
@@ -43,6 +50,11 @@ abstract class SimulatedJob {
     final JobControl control() {
         return new JobControl() {
             @Override
+            public void phase(String name, long bytes, int shards) {
+                begin(name);
+            }
+
+            @Override
             public void throwIfStopped() {
                 if (canceled) {
                     throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
@@ -50,6 +62,9 @@ abstract class SimulatedJob {
             }
         };
     }
+
+    /** Called when an attempt begins a phase. */
+    void begin(String phase) {}
 
     /** Records the end of an attempt. Returns whether another one follows. */
     final boolean continuesAfter(SimulatedProcess process) {

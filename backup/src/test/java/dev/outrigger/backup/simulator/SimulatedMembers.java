@@ -103,15 +103,10 @@ final class SimulatedMembers implements MemberClient {
                 node,
                 "write shards " + request.shards() + " of " + request.table() + " in " + request.backup(),
                 Deleter.OF_OTHERS,
-                store -> {
+                repository -> {
                     List<WrittenShard> written = node.writtenShards(request);
                     AssignedShardBackup backup = new AssignedShardBackup(
-                            context,
-                            request,
-                            node.repository(store),
-                            JobControl.NONE,
-                            ReusableShards.of(written),
-                            node.lastLock);
+                            context, request, repository, JobControl.NONE, ReusableShards.of(written), node.lastLock);
                     try {
                         requests.get(request.id()).result = Optional.of(backup.run());
                     } finally {

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.ManualTicker;
-import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.cluster.LastLock;
@@ -10,13 +9,10 @@ import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
-import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
-import dev.outrigger.backup.store.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,29 +30,30 @@ final class SimulatedNode {
     final SimulatedClock clock;
     final CatalogCache cache = new CatalogCache();
     final VersionMap tombstones = new VersionMap();
-    final ManifestSigner signer;
     private final RandomGenerator names;
     private final Map<String, WriterState> jobs = new HashMap<>();
 
-    /** The shards that this member of a cluster has written, by backup and table, the newest first. */
+    /** The shards that this member of a cluster has written, by backup, table and recipients, the newest first. */
     private final Map<String, List<WrittenShard>> writtenShards = new HashMap<>();
 
-    /** @param names makes names that nobody else uses */
     /** What the node remembers as a member. */
     final LastLock lastLock = new LastLock();
 
-    SimulatedNode(
-            String id, SimulatedWriter writer, SimulatedClock clock, ManifestSigner signer, RandomGenerator names) {
+    /** What its next process starts with. */
+    NodeKeys keys;
+
+    /** @param names makes names that nobody else uses */
+    SimulatedNode(String id, SimulatedWriter writer, SimulatedClock clock, NodeKeys keys, RandomGenerator names) {
         this.id = id;
         this.writer = writer;
         this.clock = clock;
-        this.signer = signer;
+        this.keys = keys;
         this.names = names;
     }
 
     /** Returns a node with a copy of this one's volume. */
     SimulatedNode copy() {
-        SimulatedNode copy = new SimulatedNode(id, writer, clock.copy(), signer, names);
+        SimulatedNode copy = new SimulatedNode(id, writer, clock.copy(), keys, names);
         copy.jobs.putAll(jobs);
         writtenShards.forEach((table, shards) -> copy.writtenShards.put(table, new ArrayList<>(shards)));
         return copy;
@@ -84,14 +81,10 @@ final class SimulatedNode {
                 names);
     }
 
-    /** Returns the repository that a process of this node opens. */
-    BackupRepository repository(MemoryStore store) {
-        return TestRepository.repository(store, signer);
-    }
-
     /** Returns the list of what this member has written for a table of a backup. */
     List<WrittenShard> writtenShards(ShardBackupRequest request) {
-        return writtenShards.computeIfAbsent(request.token() + " " + request.table(), any -> new ArrayList<>());
+        return writtenShards.computeIfAbsent(
+                request.token() + " " + request.table() + " " + request.recipients(), any -> new ArrayList<>());
     }
 
     void begin(String job) {

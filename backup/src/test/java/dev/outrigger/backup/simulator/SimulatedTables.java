@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -26,8 +27,15 @@ import java.util.stream.IntStream;
 /** The tables of a writer, in memory. Each shard has one file. */
 final class SimulatedTables implements BackupSource {
 
+    /** A marker in everything that encryption must hide: data, schemas, key ranges and the names of files. */
+    static final String SECRET = "confidential";
+
     /** The name of the file. */
-    static final String FILE = "data";
+    static final String FILE = SECRET + ".db";
+
+    private static final TableDescription DESCRIPTION =
+            new TableDescription(SECRET, '"' + SECRET + '"', "null", "null");
+    private static final Optional<ShardDescription.Range> RANGE = Optional.of(new ShardDescription.Range(SECRET, "z"));
 
     private final int shardCount;
     private final Map<TableName, Table> tables = new TreeMap<>(); // guarded by this
@@ -38,8 +46,9 @@ final class SimulatedTables implements BackupSource {
     /**
      * @param number tells apart tables that had the same name, one after another
      * @param index of the log
+     * @param isReadable false if its files cannot be opened, with an error that names them
      */
-    private record Table(int number, int index, String content) {}
+    private record Table(int number, int index, String content, boolean isReadable) {}
 
     /** @param shardCount the number of shards of each table */
     SimulatedTables(int shardCount) {
@@ -47,10 +56,16 @@ final class SimulatedTables implements BackupSource {
     }
 
     /** Changes a table, or creates it. */
-    synchronized void put(TableName table, String content) {
+    synchronized void put(TableName table, String text) {
+        String content = SECRET + " " + text;
         int number = tables.containsKey(table) ? tables.get(table).number() : ++created;
-        tables.put(table, new Table(number, ++changes, content));
+        tables.put(table, new Table(number, ++changes, content, true));
         everHad.computeIfAbsent(table, any -> new HashSet<>()).add(content);
+    }
+
+    /** Makes backups of a table fail until it changes again. */
+    synchronized void makeUnreadable(TableName table) {
+        tables.computeIfPresent(table, (name, old) -> new Table(old.number(), old.index(), old.content(), false));
     }
 
     /** Returns whether the shards of a table had a content at any time. */
@@ -122,10 +137,10 @@ final class SimulatedTables implements BackupSource {
                 .map(table -> new Snapshot(IntStream.range(0, shardCount)
                         .filter(isHere)
                         .<ShardSnapshot>mapToObj(id -> new Shard(
-                                new ShardDescription(id, Optional.empty(), table.index(), 1)
+                                new ShardDescription(id, RANGE, table.index(), 1)
                                         .withName(table.number() + " of " + shardCount)
                                         .withFingerprint(fingerprint(table.content())),
-                                table.content().getBytes(UTF_8)))
+                                table))
                         .toList()));
     }
 
@@ -134,11 +149,17 @@ final class SimulatedTables implements BackupSource {
         return Integer.toHexString(Map.of(FILE, content).hashCode());
     }
 
-    private record Shard(ShardDescription description, byte[] content) implements ShardSnapshot {
+    private record Shard(ShardDescription description, Table table) implements ShardSnapshot {
 
         @Override
         public List<ShardFile> files() {
-            return List.of(new ShardFile(FILE, content.length, () -> new ByteArrayInputStream(content)));
+            byte[] content = table.content().getBytes(UTF_8);
+            return List.of(new ShardFile(FILE, content.length, () -> {
+                if (!table.isReadable()) {
+                    throw new TableException("file " + FILE + " cannot be read");
+                }
+                return new ByteArrayInputStream(content);
+            }));
         }
     }
 
@@ -146,7 +167,7 @@ final class SimulatedTables implements BackupSource {
 
         @Override
         public TableDescription description() {
-            return TableDescription.NONE;
+            return DESCRIPTION;
         }
 
         @Override

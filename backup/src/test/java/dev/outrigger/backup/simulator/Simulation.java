@@ -6,14 +6,13 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.CachingSigner;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.retention.RetentionRule;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
@@ -57,8 +56,9 @@ final class Simulation {
     private final SimulatedClock.Time time = new SimulatedClock.Time();
     private final SimulatedClock storeClock = new SimulatedClock(time);
     private final MemoryStore place = new MemoryStore();
-    private final ManifestSigner signer = new CachingSigner();
-    private final Checks checks = new Checks(place, signer);
+    private final SimulatedKeys keys;
+    private final EncryptionChecks encryption;
+    private final Checks checks;
     private final Fault.Counts faults = new Fault.Counts();
     private final StoreFaults storeFaults = new StoreFaults(faults);
     private final List<SimulatedNode> nodes = new ArrayList<>();
@@ -76,9 +76,13 @@ final class Simulation {
     Simulation(Choices choices, ExecutorService threads) {
         this.choices = choices;
         this.threads = threads;
-        this.actions = new SimulatedActions(choices, place, checks, this);
         choices.beginStep(true);
-        this.names = new Random(choices.next(1 << 20));
+        int seed = choices.next(1 << 20);
+        this.names = new Random(seed);
+        this.keys = new SimulatedKeys(choices, seed % 2 == 1);
+        this.encryption = new EncryptionChecks(place, keys.use());
+        this.checks = new Checks(place, keys.all().signer(), encryption);
+        this.actions = new SimulatedActions(choices, place, checks, this);
         place.setClock(storeClock);
         if (choices.oneIn(2)) {
             place.linkObjects(name -> BackupNames.idOfManifest(name).isPresent());
@@ -98,15 +102,19 @@ final class Simulation {
         tables.put(new TableName("t1"), "t1 of " + writer);
         if (choices.oneIn(2)) {
             tables.put(new TableName("t2"), "t2 of " + writer);
+            if (keys.areUsed() && choices.oneIn(6)) {
+                tables.makeUnreadable(new TableName("t2"));
+            }
         }
         SimulatedWriter user = new SimulatedWriter(new WriterName(writer), tables, rule, isCluster);
+        List<KeyPair> recipients = keys.firstRecipients();
         for (int i = 0; i < members; i++) {
-            join(user);
+            join(user, keys.ofNewNode(recipients));
         }
     }
 
-    private SimulatedNode join(SimulatedWriter writer) {
-        SimulatedNode node = new SimulatedNode("n" + ++started, writer, new SimulatedClock(time), signer, names);
+    private SimulatedNode join(SimulatedWriter writer, NodeKeys own) {
+        SimulatedNode node = new SimulatedNode("n" + ++started, writer, new SimulatedClock(time), own, names);
         nodes.add(node);
         return node;
     }
@@ -114,6 +122,10 @@ final class Simulation {
     /** Returns the nodes of a writer that exist now. */
     List<SimulatedNode> members(SimulatedWriter writer) {
         return nodes.stream().filter(node -> node.writer == writer).toList();
+    }
+
+    SimulatedKeys keys() {
+        return keys;
     }
 
     Fault.Counts faults() {
@@ -151,7 +163,7 @@ final class Simulation {
 
     private void fault() throws IOException {
         SimulatedNode node = choices.pick(nodes);
-        switch (choices.next(7)) {
+        switch (choices.next(keys.areUsed() ? 10 : 7)) {
             case 0 -> turn(choices.oneIn(2) ? storeClock : node.clock);
             case 1 -> damage(checks.files(), Fault.DAMAGED_FILE);
             case 2 -> copy(node);
@@ -161,8 +173,16 @@ final class Simulation {
                 unreachableFor = 1 + choices.next(10);
             }
             case 5 -> cancelOne();
-            default -> storeFaults.runLateWrites();
+            case 6 -> storeFaults.runLateWrites();
+            default -> changeKeys(node);
         }
+    }
+
+    /** Changes the keys of a node, and mostly those of the other nodes of its writer with them. */
+    private void changeKeys(SimulatedNode node) {
+        List<SimulatedNode> changed = choices.oneIn(3) ? List.of(node) : members(node.writer);
+        keys.change(changed);
+        occur(Fault.CHANGED_KEYS, changed + " " + changed.get(0).keys);
     }
 
     private void occur(Fault fault, Object details) {
@@ -179,7 +199,12 @@ final class Simulation {
         if (!files.isEmpty()) {
             ObjectName file = choices.pick(files);
             checks.addDamage(file);
-            place.replace(file, "damaged".getBytes(UTF_8));
+            byte[] content = "damaged".getBytes(UTF_8);
+            if (keys.areUsed() && choices.oneIn(2)) { // Without a private key, only the hash shows this.
+                content = place.read(file, Integer.MAX_VALUE).orElseThrow().clone();
+                content[content.length - 1]++;
+            }
+            place.replace(file, content);
             occur(fault, file);
         }
     }
@@ -203,6 +228,7 @@ final class Simulation {
             SimulatedNode copy = node.copy();
             nodes.add(copy);
             occur(Fault.CLONED_NODE, node);
+            mayChangeKeys(copy);
             for (Running each : List.copyOf(running)) {
                 if (each.process().node == node
                         && each.job().isPresent()
@@ -214,7 +240,7 @@ final class Simulation {
     }
 
     private void replace(SimulatedNode node) throws IOException {
-        occur(Fault.REPLACED_NODE, node + " by " + join(node.writer));
+        occur(Fault.REPLACED_NODE, node + " by " + join(node.writer, keys.ofNewNode(node.keys.recipients())));
         nodes.remove(node);
         for (Running each : List.copyOf(running)) {
             if (each.process().node == node) {
@@ -228,24 +254,27 @@ final class Simulation {
     /** Starts the next attempt of a job. */
     void attempt(SimulatedJob job) {
         MemoryStore store = place.newClient();
-        start(job.node, job.toString(), store, Optional.of(job), Deleter.OF_OTHERS, job.nextAttempt(store));
+        SimulatedProcess.Work work = job.nextAttempt(store);
+        start(job.node, job.keys, job.toString(), store, Optional.of(job), Deleter.OF_OTHERS, work);
     }
 
     /** Starts a process that makes one attempt. */
-    SimulatedProcess start(SimulatedNode node, String name, Deleter deleter, StoreWork work) {
+    SimulatedProcess start(SimulatedNode node, String name, Deleter deleter, RepositoryWork work) {
         MemoryStore store = place.newClient();
-        return start(node, name, store, Optional.empty(), deleter, () -> work.run(store));
+        BackupRepository repository = node.keys.repository(store);
+        return start(node, node.keys, name, store, Optional.empty(), deleter, () -> work.run(repository));
     }
 
-    /** The work of a process with a store. */
+    /** The work of a process with a repository. */
     @FunctionalInterface
-    interface StoreWork {
+    interface RepositoryWork {
 
-        void run(MemoryStore store) throws Exception;
+        void run(BackupRepository repository) throws Exception;
     }
 
     private SimulatedProcess start(
             SimulatedNode node,
+            NodeKeys own,
             String name,
             MemoryStore store,
             Optional<SimulatedJob> job,
@@ -253,9 +282,9 @@ final class Simulation {
             SimulatedProcess.Work work) {
         SimulatedProcess process =
                 new SimulatedProcess(node, ++started + " on " + node + ": " + name, storeFaults, work);
-        store.setHook(deleter.watching(process, this, checks));
+        store.setHook(encryption.watching(deleter.watching(process, this, checks), own));
         running.add(new Running(process, job, deleter));
-        history.add("begin " + process);
+        history.add("begin " + process + (keys.areUsed() ? " " + own : ""));
         return process;
     }
 
@@ -274,6 +303,13 @@ final class Simulation {
     void mayKill() {
         if (choices.oneIn(3)) {
             storeFaults.plan(Fault.KILLED_PROCESS, 0, 0);
+        }
+    }
+
+    /** Does the same less often, and only in a history in which the next process may have other keys. */
+    void mayKillForOtherKeys() {
+        if (keys.areUsed() && choices.oneIn(2)) {
+            mayKill();
         }
     }
 
@@ -353,7 +389,17 @@ final class Simulation {
         if (choices.oneIn(4)) {
             cancel(job);
         }
+        if (job.inNewProcess) {
+            mayChangeKeys(job.node);
+        }
         attempt(job);
+    }
+
+    /** Often lets another process continue a job with other keys. */
+    private void mayChangeKeys(SimulatedNode node) {
+        if (keys.areUsed() && choices.oneIn(2)) {
+            changeKeys(node);
+        }
     }
 
     private static void requireExpected(SimulatedProcess process) {

@@ -51,28 +51,32 @@ class SimulatorTest {
         Fault.Counts faults = new Fault.Counts();
         long start = System.nanoTime();
         int histories = 0;
+        int encrypted = 0;
         try {
             for (; run.continuesAfter(histories); histories++) {
                 long seed = run.seed() + histories;
-                Future<?> played = THREADS.submit(() -> {
-                    play(seed, faults);
-                    return true;
-                });
+                Future<Boolean> played = THREADS.submit(() -> play(seed, faults));
                 try {
-                    played.get();
+                    encrypted += played.get() ? 1 : 0;
                 } catch (ExecutionException e) {
                     throw new AssertionError(e.getCause().getMessage(), e.getCause());
                 }
             }
         } finally {
             double seconds = (System.nanoTime() - start) / 1e9;
-            StressRun.print(
-                    String.format(Locale.ROOT, "%d histories, %.0f/s: %s", histories, histories / seconds, faults));
+            StressRun.print(String.format(
+                    Locale.ROOT,
+                    "%d histories, %d with encryption, %.0f/s: %s",
+                    histories,
+                    encrypted,
+                    histories / seconds,
+                    faults));
         }
         assertThat(faults.total()).isGreaterThan(histories);
     }
 
-    private static void play(long seed, Fault.Counts faults) throws IOException {
+    /** Returns whether the history has encryption. */
+    private static boolean play(long seed, Fault.Counts faults) throws IOException {
         Choices choices = Choices.of(seed);
         Simulation simulation = new Simulation(choices, THREADS);
         try {
@@ -83,6 +87,7 @@ class SimulatorTest {
                     violation);
         }
         faults.add(simulation.faults());
+        return simulation.keys().areUsed();
     }
 
     /** Returns a short history with the same kind of violation. */
@@ -121,10 +126,13 @@ class SimulatorTest {
             delimiter = '|',
             value = {
                 " 84 | is canceled after a crash, with a table in place",
-                "177 | has lost its temporary name",
+                "256 | has lost its temporary name",
                 " 18 | is not on the disk",
-                "  9 | was found damaged meanwhile",
-                " 40 | was found damaged meanwhile"
+                " 46 | was found damaged meanwhile",
+                " 49 | was found damaged meanwhile",
+                " 34 | continues with other recipients",
+                "  6 | Give all members the same recipients",
+                " 42 | This node cannot restore or rehearse it"
             })
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
         assertThat(history(seed)).anyMatch(line -> line.contains(event));
