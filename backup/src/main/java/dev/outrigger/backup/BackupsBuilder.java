@@ -4,17 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.archive.tar.ZstdNativeLibrary;
-import dev.outrigger.backup.internal.cluster.ClusterMember;
-import dev.outrigger.backup.internal.cluster.Membership;
 import dev.outrigger.backup.internal.cluster.PeerClient;
-import dev.outrigger.backup.internal.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.SigningKey;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.node.JobStores;
-import dev.outrigger.backup.internal.node.SingleNode;
-import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -44,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Configures {@link Backups}. Each method validates its arguments at once. Nothing is opened before {@link #open()}.
@@ -52,9 +46,6 @@ import java.util.regex.Pattern;
  * <p>Used by one thread.
  */
 public final class BackupsBuilder {
-
-    /** The same rule as for the node id of a sidecar. */
-    private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
 
     /** More threads than cores compete for the CPU and its caches. */
     private static final int MAX_DEFAULT_PARALLEL_SHARDS = 4;
@@ -75,10 +66,10 @@ public final class BackupsBuilder {
     private S3Settings s3 = S3Settings.builder().build();
     private final List<OperatorS3Settings> operatorS3 = new ArrayList<>();
     Optional<PlanStore> plans = Optional.empty();
-    private Optional<ShardPlacement> placement = Optional.empty();
-    private PeerAccess peers = PeerAccess.of(PeerCredentials.none());
-    private Optional<PeerClient> peerClient = Optional.empty();
-    private Duration pollInterval = Duration.ofMillis(500);
+    Optional<ShardPlacement> placement = Optional.empty();
+    PeerAccess peers = PeerAccess.of(PeerCredentials.none());
+    Optional<PeerClient> peerClient = Optional.empty();
+    Duration pollInterval = Duration.ofMillis(500);
     TaskOptions taskOptions = TaskOptions.defaults();
     Optional<Repositories.StoreOpener> opener = Optional.empty();
     final BackupKeys keys = new BackupKeys();
@@ -92,11 +83,7 @@ public final class BackupsBuilder {
     LongSupplier nanoTime = System::nanoTime;
 
     BackupsBuilder(String nodeId, Product product, BackupSource source, RestoreTarget target, Path state) {
-        if (!NODE_ID.matcher(nodeId).matches()) {
-            throw new IllegalArgumentException(
-                    "node id: '" + nodeId + "' (expected: 1 to 128 visible ASCII characters)");
-        }
-        this.nodeId = nodeId;
+        this.nodeId = BackupsValidation.requireNodeId(nodeId);
         this.product = requireNonNull(product, "product");
         this.source = requireNonNull(source, "source");
         this.target = requireNonNull(target, "target");
@@ -300,18 +287,6 @@ public final class BackupsBuilder {
         return this;
     }
 
-    /** Chooses between a node on its own and a member of a cluster. */
-    Topology.Factory topology() {
-        return placement
-                .<Topology.Factory>map(shardPlacement -> new ClusterMember.Factory(new Membership(
-                        shardPlacement,
-                        peers,
-                        peerClient.orElseGet(() -> new PeerHttpClient(peers)),
-                        pollInterval,
-                        JobContexts.steadyClock(this))))
-                .orElse((services, latest) -> new SingleNode(services));
-    }
-
     /**
      * Adds a task type of the host to the queue that also runs backups. {@link Backups#enqueue} starts tasks of this type.
      *
@@ -410,7 +385,7 @@ public final class BackupsBuilder {
      */
     public Backups open() throws IOException {
         RequiredLibraries.check(roots, keys.needJagged());
-        BackupsValidation.check(this, placement.isPresent());
+        BackupsValidation.check(this);
         OwnDirectories.reserve(this);
         JobStores jobStores = JobStores.open(stateDirectory, plans, clock.instant());
         try {

@@ -1,5 +1,8 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.cluster.ClusterMember;
+import dev.outrigger.backup.internal.cluster.Membership;
+import dev.outrigger.backup.internal.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
@@ -11,6 +14,8 @@ import dev.outrigger.backup.internal.jobs.RestoreGate;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.node.SingleNode;
+import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
 import dev.outrigger.backup.internal.replacement.Replacement;
 import dev.outrigger.backup.internal.repository.ObjectStores;
@@ -78,8 +83,20 @@ final class JobContexts {
                 settings.nanoTime);
     }
 
+    /** Chooses between a node on its own and a member of a cluster. */
+    static Topology.Factory topology(BackupsBuilder settings) {
+        return settings.placement
+                .<Topology.Factory>map(placement -> new ClusterMember.Factory(new Membership(
+                        placement,
+                        settings.peers,
+                        settings.peerClient.orElseGet(() -> new PeerHttpClient(settings.peers)),
+                        settings.pollInterval,
+                        steadyClock(settings))))
+                .orElse((services, latest) -> new SingleNode(services));
+    }
+
     /** Returns a clock that nobody can set: leases, deadlines and backoffs depend on it. */
-    static InstantSource steadyClock(BackupsBuilder settings) {
+    private static InstantSource steadyClock(BackupsBuilder settings) {
         Instant start = settings.clock.instant();
         long startNanos = settings.nanoTime.getAsLong();
         return () -> start.plusNanos(settings.nanoTime.getAsLong() - startNanos);

@@ -111,8 +111,7 @@ class CatalogRoutesTest {
                 .isEqualTo(problem(404, "backup_id: 'b2' (expected: a backup that is there). GET /backups lists them"));
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION))
                 .startsWith("200 {\"manifest\":{\"format_version\":1,")
-                .endsWith(
-                        ",\"verification\":null,\"retention\":\"stays: no rule applies to it\",\"encrypted\":false,\"recipients\":[],\"key_missing\":false,\"restores\":[]}");
+                .endsWith(",\"verification\":null,\"retention\":\"stays: no rule applies to it\",\"restores\":[]}");
 
         String response = node.post("/backups/b1/verify", LOCATION);
         String job = jobIdOf(response);
@@ -127,7 +126,7 @@ class CatalogRoutesTest {
                 .endsWith(
                         ",\"verification\":{\"verified_at\":\"2026-11-21T12:00:00.000Z\",\"node\":\"node-1\","
                                 + "\"backup_id\":\"b1\",\"token\":\"" + token
-                                + "\",\"status\":\"fine\",\"fine\":5,\"missing\":0,\"corrupt\":0,\"findings\":[]},\"retention\":\"stays: no rule applies to it\",\"encrypted\":false,\"recipients\":[],\"key_missing\":false,\"restores\":[]}");
+                                + "\",\"status\":\"fine\",\"fine\":5,\"missing\":0,\"corrupt\":0,\"findings\":[]},\"retention\":\"stays: no rule applies to it\",\"restores\":[]}");
         assertThat(list("")).contains("\"status\":\"completed\",\"verified_at\":\"2026-11-21T12:00:00.000Z\"");
     }
 

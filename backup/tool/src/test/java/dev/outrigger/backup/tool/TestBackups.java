@@ -103,7 +103,7 @@ final class TestBackups {
                 ArchiveSummary summary = new ShardArchiveWriter(
                                 new Compression(1, 0), Recipients.NONE, TransferControl.NONE)
                         .write(out, new ArchiveHeader(product, "1.0", time, writer, table, shard), files);
-                written.add(ManifestShard.of(shard, archive, summary, writer));
+                written.add(ManifestShard.of(shard, archive, summary, Recipients.NONE, writer));
             }
             described.add(shard);
         }
