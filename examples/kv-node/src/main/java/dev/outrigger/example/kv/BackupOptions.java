@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  * @param interval the time between two backups at the first root; 0 for no schedule
  * @param kept how many scheduled backups to keep
  * @param proofInterval the time between two rehearsals of a restore from the first root; 0 for none
- * @param signingKey the file with the key that signs backups
+ * @param keys that sign, encrypt and decrypt backups
  */
 public record BackupOptions(
         List<String> roots,
@@ -42,11 +42,11 @@ public record BackupOptions(
         Duration interval,
         int kept,
         Duration proofInterval,
-        Optional<Path> signingKey) {
+        KeyOptions keys) {
 
     /** Allows only the directory {@code backups} beside the data. */
     public static final BackupOptions DEFAULT = new BackupOptions(
-            List.of(), Optional.empty(), Optional.empty(), Duration.ZERO, 14, Duration.ZERO, Optional.empty());
+            List.of(), Optional.empty(), Optional.empty(), Duration.ZERO, 14, Duration.ZERO, KeyOptions.NONE);
 
     private static final int MAX_MINUTES = 60 * 24 * 366;
     private static final int MAX_KEPT = 100_000;
@@ -58,7 +58,7 @@ public record BackupOptions(
         roots = List.copyOf(roots);
         requireNonNull(s3Endpoint, "s3Endpoint");
         requireNonNull(s3Region, "s3Region");
-        requireNonNull(signingKey, "signingKey");
+        requireNonNull(keys, "keys");
     }
 
     /**
@@ -71,14 +71,15 @@ public record BackupOptions(
         for (String root : line.strings("--backup-root")) {
             roots.add(parseRoot(root));
         }
+        Duration proofInterval = line.duration("--prove-minutes", ChronoUnit.MINUTES, MAX_MINUTES);
         return new BackupOptions(
                 roots,
                 parseEndpoint(line.string("--s3-endpoint")),
                 line.string("--s3-region"),
                 line.duration("--backup-minutes", ChronoUnit.MINUTES, MAX_MINUTES),
                 parseKept(line),
-                line.duration("--prove-minutes", ChronoUnit.MINUTES, MAX_MINUTES),
-                line.path("--backup-signing-key-file"));
+                proofInterval,
+                KeyOptions.parse(line, !proofInterval.isZero()));
     }
 
     private static String parseRoot(String root) throws UsageException {
@@ -102,7 +103,7 @@ public record BackupOptions(
         settings.ifListed(Setting.BACKUP_ROOTS, listed::addAll);
         return listed.isEmpty()
                 ? this
-                : new BackupOptions(listed, s3Endpoint, s3Region, interval, kept, proofInterval, signingKey);
+                : new BackupOptions(listed, s3Endpoint, s3Region, interval, kept, proofInterval, keys);
     }
 
     private static int parseKept(CommandLine line) throws UsageException {
@@ -122,18 +123,16 @@ public record BackupOptions(
     }
 
     /**
-     * Sets the allowed locations, the schedule, the signing key and the connection to S3.
+     * Sets the allowed locations, the schedule, the keys and the connection to S3.
      *
      * @param data the data directory of the node
      * @param secrets the store of the S3 keys; without it the AWS SDK looks for them in its default places
-     * @throws IllegalArgumentException if a location or the endpoint is invalid
-     * @throws IOException if the directory for backups cannot be created, or the signing key cannot be read
+     * @throws IllegalArgumentException if a location, a key or the endpoint is invalid
+     * @throws IOException if the directory for backups cannot be created, or a signing key cannot be read
      */
     public void applyTo(BackupsBuilder builder, Path data, Optional<? extends SecretStore> secrets) throws IOException {
         builder.s3(s3Settings(secrets));
-        if (signingKey.isPresent()) {
-            builder.signingKey(readKey(signingKey.get()));
-        }
+        keys.applyTo(builder);
         List<String> allowed = roots.isEmpty() ? defaultRoots(data) : roots;
         allowed.forEach(builder::root);
         BackupPolicy policy = BackupPolicy.at(allowed.get(0));
@@ -145,15 +144,6 @@ public record BackupOptions(
         }
         if (!interval.isZero() || !proofInterval.isZero()) {
             builder.policy(policy);
-        }
-    }
-
-    private static byte[] readKey(Path file) throws IOException {
-        try {
-            return Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw new IOException(
-                    "--backup-signing-key-file: " + file + " (expected: a file that this user can read)", e);
         }
     }
 

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The options of a command line, {@code --name value} or {@code --name=value}. Each method returns an option and removes it. Used by one
@@ -21,12 +23,16 @@ import java.util.Optional;
  */
 public final class CommandLine {
 
+    private static final Pattern OPTION_NAME = Pattern.compile("--[a-z0-9-]{1,40}(?![^= ])");
+    private static final Pattern PRIVATE_KEY = Pattern.compile("(?i)AGE-SECRET-KEY-(PQ-)?1|PRIVATE KEY-----");
+
     private final Map<String, List<String>> values = new LinkedHashMap<>();
 
     private CommandLine() {}
 
     /** Reads a command line. */
     public static CommandLine parse(String... arguments) throws UsageException {
+        refusePrivateKeys(arguments);
         CommandLine line = new CommandLine();
         for (int i = 0; i < arguments.length; i++) {
             String argument = arguments[i];
@@ -44,6 +50,19 @@ public final class CommandLine {
             }
         }
         return line;
+    }
+
+    /** Comes first, since other errors and the log repeat arguments. */
+    private static void refusePrivateKeys(String... arguments) throws UsageException {
+        String option = "an argument";
+        for (String argument : arguments) {
+            Matcher name = OPTION_NAME.matcher(argument);
+            option = name.lookingAt() ? name.group() : option;
+            if (PRIVATE_KEY.matcher(argument).find()) {
+                throw new UsageException(option + ": a private key (expected: its public key age1... for --backup-recipient,"
+                        + " which age-keygen -y prints, or the name of its file for --backup-identity-file)");
+            }
+        }
     }
 
     /** Returns an option that may be given once. */

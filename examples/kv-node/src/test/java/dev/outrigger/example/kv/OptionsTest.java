@@ -43,7 +43,7 @@ class OptionsTest {
                         Duration.ofHours(1),
                         7,
                         Duration.ofMinutes(90),
-                        Optional.empty()),
+                        KeyOptions.NONE),
                 Optional.of(Path.of("p")),
                 Duration.ofSeconds(16),
                 Options.DEFAULT.settings());
@@ -123,6 +123,9 @@ class OptionsTest {
             quoteCharacter = '`',
             value = {
                 "--backup-keep 0 | --backup-keep: '0' (expected: 1 to 100000)",
+                "--backup-recipient age1x | --backup-recipient: without a signing key (expected: --backup-signing-key-file too, since encryption does not prove who wrote a backup)",
+                "--backup-accept-signing-key-file k | --backup-accept-signing-key-file: without the current key (expected: --backup-signing-key-file too)",
+                "--backup-recipient age1x --backup-signing-key-file k --prove-minutes 5 | --prove-minutes: without a private key (expected: --backup-identity-file too, since a rehearsal decrypts the backup)",
                 "--bogus 1 | --bogus: unknown option (--help lists them)",
                 "--bogus | --bogus: unknown option (--help lists them)",
                 "stray | 'stray': not an option (--help lists them)",
@@ -159,6 +162,21 @@ class OptionsTest {
                 .hasMessage("--token: not usable (expected: letters, digits and -._~+/ only)");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--backup-recipient AGE-SECRET-KEY-1QQQQ, --backup-recipient",
+        "--backup-recipient=age-secret-key-1qqqq, --backup-recipient",
+        "--backup-recipient age1x AGE-SECRET-KEY-1QQQQ, --backup-recipient",
+        "--backup-identity-file AGE-SECRET-KEY-1QQQQ, --backup-identity-file",
+        "AGE-SECRET-KEY-1QQQQ, an argument"
+    })
+    void aPrivateKeyIsRefusedAndNotRepeated(String arguments, String option) {
+        assertThatThrownBy(() -> Options.parse(arguments.split(" ")))
+                .hasMessageStartingWith(option + ": a private key (expected: its public key")
+                .message()
+                .doesNotContainIgnoringCase("QQQQ");
+    }
+
     @Test
     void helpListsEveryOption() {
         assertThat(Options.HELP)
@@ -176,6 +194,9 @@ class OptionsTest {
                         "--tls-client-ca",
                         "--allow",
                         "--keystore-password-file",
+                        "--backup-recipient",
+                        "--backup-identity-file",
+                        "--backup-accept-signing-key-file",
                         "--drain-seconds",
                         "--help");
     }

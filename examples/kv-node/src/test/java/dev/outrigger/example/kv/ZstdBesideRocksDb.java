@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.Compression;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
@@ -32,7 +33,7 @@ public final class ZstdBesideRocksDb {
                 new ShardDescription(0, Optional.empty(), 1, 1));
         byte[] content = new byte[1 << 20];
         ShardFile file = new ShardFile("zeros", content.length, () -> new ByteArrayInputStream(content));
-        new ShardArchiveWriter(Compression.DEFAULT.withWorkers(2), TransferControl.NONE)
+        new ShardArchiveWriter(Compression.DEFAULT.withWorkers(2), Recipients.NONE, TransferControl.NONE)
                 .write(OutputStream.nullOutputStream(), header, List.of(file));
         System.out.println("written");
     }

@@ -66,6 +66,14 @@ public record Options(
               --prove-minutes N     restore the newest backup every N minutes on trial, beside the data (default: 0, never)
               --backup-signing-key-file FILE
                                     key that signs backups, the same on all nodes (default: none)
+              --backup-accept-signing-key-file FILE
+                                    earlier signing key, whose backups are still restored; may be given several times
+              --backup-recipient KEY
+                                    public key age1... to which backups are encrypted, the same on all nodes;
+                                    may be given several times; needs a signing key (default: no encryption)
+              --backup-identity-file FILE
+                                    private keys that decrypt backups, as age-keygen writes them; read whenever they are
+                                    needed, so the file may be there only for a restore (default: none)
               --s3-endpoint URL     object store other than Amazon S3
               --s3-region REGION    region of the buckets (default: AWS_REGION, or us-east-1)
               --drain-seconds N     how long to serve requests after being told to stop: 30, 30s or PT30S (default: 0)
@@ -113,7 +121,7 @@ public record Options(
     }
 
     /**
-     * Parses a command line. Each option may be given once, {@code --backup-root} several times.
+     * Parses a command line. Each option may be given once, unless the help says otherwise.
      *
      * @throws UsageException if an option is unknown, given twice, without a value, or has an invalid value
      */

@@ -31,7 +31,7 @@ final class OftenScheduled {
                                 INTERVAL,
                                 backups.kept(),
                                 backups.proofInterval(),
-                                backups.signingKey()),
+                                backups.keys()),
                         given.drainDelay()))
                 .start();
         new CountDownLatch(1).await();

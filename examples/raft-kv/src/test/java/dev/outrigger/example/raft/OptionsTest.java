@@ -3,6 +3,7 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.example.kv.KeyOptions;
 import dev.outrigger.example.kv.BackupOptions;
 import dev.outrigger.example.kv.SidecarAccess;
 import dev.outrigger.example.kv.UsageException;
@@ -68,7 +69,7 @@ class OptionsTest {
                                 Duration.ZERO,
                                 14,
                                 Duration.ZERO,
-                                Optional.of(Path.of("k"))),
+                                new KeyOptions(Optional.of(Path.of("k")), List.of(), List.of(), Optional.empty())),
                         Duration.ofSeconds(16)));
         assertThat(options.localNodes()).extracting(MemberAddress::id).containsExactly("b");
     }
