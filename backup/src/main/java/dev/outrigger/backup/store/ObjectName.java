@@ -3,12 +3,12 @@ package dev.outrigger.backup.store;
 /**
  * The name of an object at a location: a file name or the last part of a key, but never a path.
  *
- * @param value 1 to 230 bytes of visible ASCII without {@code /} and {@code \}, not beginning with a dot
+ * @param value 1 to 233 bytes of visible ASCII without {@code /} and {@code \}, not beginning with a dot
  */
 public record ObjectName(String value) implements Comparable<ObjectName> {
 
     /** File names have at most 255 bytes, and a temporary name is longer than the object's name. */
-    private static final int MAX_BYTES = 230;
+    private static final int MAX_BYTES = 233;
 
     /** @throws IllegalArgumentException if the name is malformed */
     public ObjectName {

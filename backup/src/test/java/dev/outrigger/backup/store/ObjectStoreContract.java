@@ -201,7 +201,7 @@ public abstract class ObjectStoreContract {
     @Test
     void namesMayHaveAnyVisibleCharacterAndTheirFullLength() throws Exception {
         List<ObjectName> names = new ArrayList<>();
-        names.add(new ObjectName("x".repeat(230)));
+        names.add(new ObjectName("x".repeat(233)));
         names.add(new ObjectName("a+b c".replace(' ', '~') + "%2e%2E&=?#:;,@$!'()*\"<>[]{}|^`"));
         names.add(
                 new ObjectName("Ünï".codePoints().mapToObj("%%%02X"::formatted).reduce("t", String::concat)));

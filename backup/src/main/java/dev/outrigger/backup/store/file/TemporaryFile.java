@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Locale;
+import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +30,8 @@ import java.util.regex.Pattern;
  */
 final class TemporaryFile implements Closeable {
 
-    private static final Pattern NAME_PATTERN = Pattern.compile("\\.(.+)\\.[0-9a-f]{16}\\.part");
+    private static final int MAX_NAME_BYTES = 255;
+    private static final Pattern NAME_PATTERN = Pattern.compile("\\.(.+)\\.[0-9a-f]{15,16}\\.part");
 
     private final Path directory;
     private final Path path;
@@ -124,12 +125,11 @@ final class TemporaryFile implements Closeable {
         return false;
     }
 
+    /** The longest name of an object leaves room for only 15 digits. */
     private static String nameFor(String object) {
-        return String.format(
-                Locale.ROOT,
-                ".%s.%016x.part",
-                object,
-                ThreadLocalRandom.current().nextLong());
+        String start = "." + object + "."
+                + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+        return start.substring(0, Math.min(start.length(), MAX_NAME_BYTES - ".part".length())) + ".part";
     }
 
     /** Returns whether the name is taken by this file. A network file system may repeat a request whose response was lost. */

@@ -114,7 +114,7 @@ class BackupNamesTest {
 
     @Test
     void theLongestNamesMakeFilesThatAreAllowed() {
-        BackupNames names = new BackupNames(new BackupId("b".repeat(96)));
+        BackupNames names = new BackupNames(new BackupId("b".repeat(96)).withUse(BackupId.MAX_USES), "~k3x9q1", true);
         TableName table = new TableName("t".repeat(96));
         assertThatCode(() -> names.shard(table, Integer.MAX_VALUE)).doesNotThrowAnyException();
         assertThatCode(() -> names.metadata(table)).doesNotThrowAnyException();
