@@ -64,6 +64,27 @@ class SignedBackupsTest {
     }
 
     @Test
+    void anEarlierKeyStaysAcceptedAndItsTombstonesAreSignedAgain() throws Exception {
+        start(builder -> builder.signingKey(key(1)));
+        node.backUp("b1");
+
+        start(builder -> builder.signingKey(key(2)).acceptSigningKey(key(3)).acceptSigningKey(key(1)));
+        assertThat(node.post("/restore?dry_run=metadata", backupRequest("b1", OVERWRITE)))
+                .startsWith("200 ");
+        node.backUp("b2");
+
+        start(builder -> builder.signingKey(key(1)).acceptSigningKey(key(2)));
+        node.await(TestNode.jobIdOf(node.delete("/backups/b1?location=" + TEST_LOCATION)), "completed");
+        start(builder -> builder.signingKey(key(2)).acceptSigningKey(key(1)));
+        node.await(TestNode.jobIdOf(node.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}")), "completed");
+
+        start(builder -> builder.signingKey(key(2)));
+        assertThat(node.get("/backups?location=" + TEST_LOCATION))
+                .contains("b2")
+                .doesNotContain("corrupt");
+    }
+
+    @Test
     void anUnsignedBackupIsOnlyRestoredIfAccepted() throws Exception {
         start(builder -> builder);
         node.backUp("b1");

@@ -8,6 +8,8 @@ import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.secrets.SecretValue;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A pair of age keys, made for one run of the tests. */
 public record TestKey(String recipient, String identity) {
@@ -25,6 +27,17 @@ public record TestKey(String recipient, String identity) {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Returns the settings of a node that signs, encrypts to some keys, and has no private one. */
+    public static UnaryOperator<BackupsBuilder> encryptingTo(TestKey... keys) {
+        return builder -> builder.signingKey("the signing key of tests".getBytes(US_ASCII))
+                .encryptTo(Stream.of(keys).map(TestKey::recipient).toArray(String[]::new));
+    }
+
+    /** Returns the same for a node that has this key, and encrypts to it and to the offline one. */
+    public UnaryOperator<BackupsBuilder> withPrivateKey() {
+        return builder -> encryptingTo(this, OFFLINE).apply(builder).decryptWith(this::file);
     }
 
     public Recipients recipients() {

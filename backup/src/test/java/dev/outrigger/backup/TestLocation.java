@@ -62,6 +62,7 @@ public final class TestLocation {
     public final MemoryStore store;
     public final TestTables tables;
     private final ManifestSigner signer;
+    private final Encryption encryption;
     private final VersionMap tombstones = new VersionMap();
     private int backups;
 
@@ -71,12 +72,13 @@ public final class TestLocation {
 
     /** Creates a location for backups of two tables: {@code users} with two shards, and {@code empty} with one. */
     public TestLocation(Path directory, ManifestSigner signer) throws IOException {
-        this(new MemoryStore(), new TestTables(directory), signer);
+        this(new MemoryStore(), new TestTables(directory), signer, Encryption.NONE);
         tables.put("users", Map.of("0/data/a", "alpha", "0/data/b", "beta", "1/data/c", "gamma"));
         tables.put("empty", Map.of("0/none", ""));
     }
 
-    private TestLocation(MemoryStore store, TestTables tables, ManifestSigner signer) {
+    private TestLocation(MemoryStore store, TestTables tables, ManifestSigner signer, Encryption encryption) {
+        this.encryption = encryption;
         this.store = store;
         this.tables = tables;
         this.signer = signer;
@@ -84,7 +86,12 @@ public final class TestLocation {
 
     /** Returns the same location and tables with another key. */
     public TestLocation withKey(ManifestSigner other) {
-        return new TestLocation(store, tables, other);
+        return new TestLocation(store, tables, other, encryption);
+    }
+
+    /** Returns the same location and tables with other keys of age. */
+    public TestLocation withKeys(Encryption other) {
+        return new TestLocation(store, tables, signer, other);
     }
 
     /** Makes a backup, one hour after the previous one. */
@@ -136,7 +143,7 @@ public final class TestLocation {
 
     /** Returns the repository at this location, through one of its stores. */
     public BackupRepository repository(MemoryStore through) {
-        return new BackupRepository(Location.parse(LOCATION), through, signer, Encryption.NONE);
+        return new BackupRepository(Location.parse(LOCATION), through, signer, encryption);
     }
 
     public BackupContext context(Throttle throttle) {

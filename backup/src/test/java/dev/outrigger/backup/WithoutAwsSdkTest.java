@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A host that backs up to directories may exclude the AWS SDK. */
+/** A host that backs up to directories may exclude the AWS SDK, and one that does not encrypt needs no jagged. */
 class WithoutAwsSdkTest {
 
     @TempDir
@@ -36,6 +36,13 @@ class WithoutAwsSdkTest {
                         + "software.amazon.awssdk:apache5-client, for locations s3://: missing (expected: >= 2.41)");
     }
 
+    @Test
+    void recipientsNameTheMissingLibrary() throws Exception {
+        assertThat(backUpInSuchAHost("file://" + Files.createDirectory(directory.resolve("encrypted"))))
+                .isEqualTo(
+                        "com.exceptionfactory.jagged:jagged-x25519, for encrypted backups: missing (expected: >= 1.0.0)");
+    }
+
     private String backUpInSuchAHost(String location) throws Exception {
         try (URLClassLoader host = new URLClassLoader(classPathWithoutAwsSdk(), ClassLoader.getPlatformClassLoader())) {
             Class<?> backup = host.loadClass(Backup.class.getName());
@@ -49,7 +56,7 @@ class WithoutAwsSdkTest {
     private static URL[] classPathWithoutAwsSdk() throws Exception {
         List<URL> urls = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            if (!entry.contains("awssdk")) {
+            if (!entry.contains("awssdk") && !entry.contains("jagged")) {
                 urls.add(Path.of(entry).toUri().toURL());
             }
         }
@@ -71,9 +78,12 @@ class WithoutAwsSdkTest {
                 TestTables tables = new TestTables(directory.resolve("data"));
                 tables.put("orders", Map.of("0/data/a", "alpha"));
                 Path state = directory.resolve("ops");
-                try (Backups backups = Backups.builder("node-1", "kv-node", "1.0", tables, tables, state)
-                        .root(location)
-                        .open()) {
+                BackupsBuilder builder = Backups.builder("node-1", "kv-node", "1.0", tables, tables, state)
+                        .root(location);
+                if (location.endsWith("/encrypted")) {
+                    builder.signingKey(new byte[16]).encryptTo("age1" + "q".repeat(58));
+                }
+                try (Backups backups = builder.open()) {
                     TestSidecar sidecar = new TestSidecar();
                     backups.install(sidecar);
                     sidecar.start();

@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
  */
 public final class PageCommands {
 
-    private static final Pattern DEFINITION = Pattern.compile("(export )?[A-Z_]+=.*|\\w+\\(\\) \\{.*", Pattern.DOTALL);
+    private static final Pattern DEFINITION =
+            Pattern.compile("(export )?[A-Z0-9_]+=.*|\\w+\\(\\) \\{.*", Pattern.DOTALL);
 
     private final Map<String, List<Command>> sections;
     private final Path directory;
@@ -47,11 +48,15 @@ public final class PageCommands {
         Map<String, List<Command>> sections = new LinkedHashMap<>();
         String heading = "";
         boolean inBlock = false;
+        boolean isSource = false;
         for (String line : Files.readString(ProjectFiles.file(page)).split("(?<!\\\\)\n", -1)) {
             if (line.startsWith("```")) {
                 inBlock = !inBlock;
+                isSource = line.matches("```(json|java)");
             } else if (inBlock) {
-                add(line, sections.computeIfAbsent(heading, first -> new ArrayList<>()));
+                if (!isSource) {
+                    add(line, sections.computeIfAbsent(heading, first -> new ArrayList<>()));
+                }
             } else if (line.startsWith("#")) {
                 heading = line.replaceFirst("#+ ", "");
             } else {
@@ -72,6 +77,11 @@ public final class PageCommands {
     /** Exports a variable to all later commands, in place of the value that the page gives it. */
     public void set(String variable, Object value) {
         variables.put(variable, value.toString());
+    }
+
+    /** Adds a definition that the page does not have to all later commands. */
+    public void define(String definition) {
+        definitions.add(definition);
     }
 
     /** Runs the commands between a heading and the next one. */

@@ -77,7 +77,7 @@ public final class Identities {
 
     /**
      * Returns the content of a file that these keys {@linkplain #canRead can read}. Nothing is read yet. A damaged file fails later, with an
-     * {@link IOException} or a {@link RuntimeException}.
+     * {@link java.io.IOException} or a {@link RuntimeException}.
      *
      * @param stored is not closed with the result if it is encrypted
      */

@@ -64,7 +64,7 @@ public record Recipients(List<String> keys) {
             // An empty variable must not cost a recipient unnoticed.
             for (String line : lines.isEmpty() ? List.of("") : lines) {
                 String key = line.toLowerCase(Locale.ROOT).replaceFirst("^public key: *", "");
-                keys.addAll(List.of(key.split("[ ,]+", -1)));
+                keys.addAll(key.startsWith("age1") ? List.of(key.split("[ ,]+")) : List.of(key));
             }
         }
         return new Recipients(keys);

@@ -59,8 +59,9 @@ public final class CommandLine {
             Matcher name = OPTION_NAME.matcher(argument);
             option = name.lookingAt() ? name.group() : option;
             if (PRIVATE_KEY.matcher(argument).find()) {
-                throw new UsageException(option + ": a private key (expected: its public key age1... for --backup-recipient,"
-                        + " which age-keygen -y prints, or the name of its file for --backup-identity-file)");
+                throw new UsageException(
+                        option + ": a private key (expected: its public key age1... for --backup-recipient,"
+                                + " which age-keygen -y prints, or the name of its file for --backup-identity-file)");
             }
         }
     }

@@ -25,7 +25,10 @@ import org.slf4j.LoggerFactory;
  * @param identityFile the file with private keys, which has to exist only while one is needed
  */
 public record KeyOptions(
-        Optional<Path> signingKey, List<Path> acceptedSigningKeys, List<String> recipients, Optional<Path> identityFile) {
+        Optional<Path> signingKey,
+        List<Path> acceptedSigningKeys,
+        List<String> recipients,
+        Optional<Path> identityFile) {
 
     /** Neither signs nor encrypts. */
     public static final KeyOptions NONE = new KeyOptions(Optional.empty(), List.of(), List.of(), Optional.empty());

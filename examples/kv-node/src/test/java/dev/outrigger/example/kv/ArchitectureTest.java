@@ -61,8 +61,11 @@ class ArchitectureTest {
             backup.internal.create: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node \
                 backup.internal.schedule
             backup.internal.deletion: backup.internal.http backup.internal.jobs
-            backup.internal.disk: backup.directory backup.internal.archive backup.internal.archive.tar backup.store backup.store.file \
-                backup.store.s3
+            backup.internal.disk: backup.directory backup.internal.archive backup.internal.archive.tar backup.internal.encryption \
+                backup.store backup.store.file backup.store.s3
+            backup.internal.encryption: backup backup.internal.archive backup.internal.archive.tar backup.internal.catalog \
+                backup.internal.cluster backup.internal.create backup.internal.http backup.internal.jobs backup.internal.manifest \
+                backup.internal.names backup.internal.repository backup.internal.restore backup.internal.verify
             backup.internal.host: backup backup.directory backup.internal.archive backup.internal.archive.tar backup.internal.cluster \
                 backup.internal.cluster.restore backup.internal.create backup.internal.jobs backup.internal.restore
             backup.internal.http: backup backup.internal.cluster backup.internal.node
@@ -122,16 +125,17 @@ class ArchitectureTest {
             http.internal: backup backup.internal.http backup.store.s3 http netty netty.internal.dispatch netty.internal.server openapi \
                 ops.admin ops.health ops.scrape
             json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.deletion \
-                backup.internal.http backup.internal.jobs backup.internal.manifest backup.internal.metrics backup.internal.replacement \
-                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.task \
-                cluster.internal http http.internal openapi ops.admin ops.cluster ops.health ops.scrape schema secrets task
+                backup.internal.encryption backup.internal.http backup.internal.jobs backup.internal.manifest backup.internal.metrics \
+                backup.internal.replacement backup.internal.repository backup.internal.restore backup.internal.retention \
+                backup.internal.schedule backup.internal.task cluster.internal http http.internal openapi ops.admin ops.cluster ops.health \
+                ops.scrape schema secrets task
             library: backup netty
             log: accesslog backup backup.directory backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
-                backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.schedule backup.internal.state \
-                backup.internal.task backup.internal.verify backup.store.s3 cluster.internal concurrent file.internal health.internal \
-                metrics metrics.internal netty netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster \
-                ops.health ops.scrape secrets settings
+                backup.internal.create backup.internal.deletion backup.internal.encryption backup.internal.http backup.internal.jobs \
+                backup.internal.metrics backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.schedule \
+                backup.internal.state backup.internal.task backup.internal.verify backup.store.s3 cluster.internal concurrent file.internal \
+                health.internal metrics metrics.internal netty netty.internal.dispatch netty.internal.server netty.internal.tls ops \
+                ops.admin ops.cluster ops.health ops.scrape secrets settings
             metrics: backup backup.internal.metrics backup.internal.schedule metrics.internal netty ops ops.admin ops.cluster ops.health \
                 ops.scrape
             metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape
@@ -148,7 +152,7 @@ class ArchitectureTest {
             ops.health: netty
             ops.scrape: netty
             schema: http
-            secrets: backup.internal.cluster backup.peer cluster cluster.internal netty ops.admin
+            secrets: backup backup.internal.cluster backup.internal.encryption backup.peer cluster cluster.internal netty ops.admin
             settings: backup netty
             shard: cluster.internal health.internal netty ops.cluster ops.health
             shard.internal: backup.internal.manifest backup.spi cluster cluster.internal ops.cluster ops.health
@@ -170,8 +174,8 @@ class ArchitectureTest {
                         .map(ArchitectureTest::shortName))
                 .containsOnly("""
                         backup.internal.archive backup.internal.archive.tar backup.internal.catalog backup.internal.context \
-                        backup.internal.manifest backup.internal.names backup.internal.repository backup.internal.verify backup.spi \
-                        backup.store backup.store.file backup.store.s3 file.internal json ops""".split(" "));
+                        backup.internal.encryption backup.internal.manifest backup.internal.names backup.internal.repository \
+                        backup.internal.verify backup.spi backup.store backup.store.file backup.store.s3 file.internal json ops""".split(" "));
         holds(noClasses()
                 .that()
                 .resideOutsideOfPackage(TOOL)
@@ -289,6 +293,7 @@ class ArchitectureTest {
         onlyIn("dev.outrigger.backup.internal.archive.tar", "com.github.luben..");
         onlyIn("dev.outrigger.backup.internal.archive.tar", "org.apache.commons..");
         onlyIn("dev.outrigger.backup.store.s3", "software.amazon..");
+        onlyIn("dev.outrigger.backup.internal.encryption", "com.exceptionfactory..");
     }
 
     /** Any call of a logger can block. The methods of LogThread are called with the current thread as their object. */

@@ -67,7 +67,7 @@ class BackupArchitectureTest {
         assertThat(users(type("internal.manifest.ManifestSigner"))
                         .filter(outside("internal.repository", "internal.manifest"))
                         .map(BackupArchitectureTest::file))
-                .containsOnly("BackupsBuilder", "CatalogJson", "OpenLocation");
+                .containsOnly("BackupKeys", "CatalogJson", "OpenLocation");
     }
 
     @Test
@@ -102,7 +102,7 @@ class BackupArchitectureTest {
     }
 
     @Test
-    void onlyTheBuilderKnowsWhetherThisIsACluster() {
+    void onlyTheSetupKnowsWhetherThisIsACluster() {
         Stream<JavaClass> either = BACKUP.stream()
                 .filter(outside("internal.cluster")
                         .negate()
@@ -110,7 +110,7 @@ class BackupArchitectureTest {
         assertThat(either.flatMap(BackupArchitectureTest::users)
                         .filter(outside("internal.cluster"))
                         .map(BackupArchitectureTest::file))
-                .containsOnly("BackupsBuilder");
+                .containsOnly("BackupsBuilder", "JobContexts");
         assertThat(users(type("spi.ShardPlacement"))
                         .filter(outside("internal.cluster"))
                         .map(BackupArchitectureTest::file))

@@ -7,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.BackupsBuilder;
+import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTables.TableAction;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.backup.spi.PlanStore.StoredPlan;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -26,7 +28,9 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.secrets.SecretValue;
+import dev.outrigger.testing.PageCommands;
 import dev.outrigger.testing.PageExample;
+import dev.outrigger.testing.Programs;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,7 +74,8 @@ class BackupGuidesTest {
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
-        for (String guide : List.of("directories", "backup-source", "restore-target", "schedule", "cluster-backups")) {
+        for (String guide : List.of(
+                "directories", "backup-source", "restore-target", "schedule", "cluster-backups", "encryption")) {
             GUIDES.put(guide, PageExample.compile("docs/guides/" + guide + ".md", classes.resolve(guide)));
         }
     }
@@ -270,6 +275,35 @@ class BackupGuidesTest {
             }
             assertThat(client.backups(location)).containsOnlyKeys("a", "b", "d");
         }
+    }
+
+    @Test
+    void theCommandsOfTheGuideMakeKeysAndRecoverAnEncryptedShard() throws Exception {
+        Programs.path("age");
+        Path keys = Files.createDirectory(directory.resolve("keys"));
+        PageCommands guide = PageCommands.of("docs/guides/encryption.md", keys);
+        guide.follow("Make the keys");
+        Path data = directory.resolve("data");
+        Path rows =
+                Files.writeString(Files.createDirectories(data.resolve("users")).resolve("rows"), "Ada");
+        DirectoryTables tables =
+                DirectoryTables.builder(data, table -> {}, table -> {}).open();
+        BackupsBuilder plain = Backups.builder("node-1", "notes", "1.0", tables, tables, directory.resolve("ops"))
+                .root(location);
+
+        try (Started sidecar =
+                start(call("encryption", BackupsBuilder.class, "EncryptedBackups.encrypt", plain, keys))) {
+            backUp(sidecar.client(), "monday", "");
+            Files.writeString(rows, "Bob");
+            restore(sidecar.client(), "monday");
+        }
+        guide.set("AT", directory.resolve("backups"));
+        guide.follow("Recover a shard with standard tools");
+
+        assertThat(rows).hasContent("Ada");
+        assertThat(keys.resolve("shard-0/rows")).hasContent("Ada");
+        assertThat(keys.resolve("users.json")).content().contains("\"name\":\"users\"");
+        assertThat(guide.remaining()).isEmpty();
     }
 
     private BackupsBuilder signed(Notes notes, String key) {

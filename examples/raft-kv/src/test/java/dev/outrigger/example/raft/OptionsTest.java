@@ -3,8 +3,8 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.example.kv.KeyOptions;
 import dev.outrigger.example.kv.BackupOptions;
+import dev.outrigger.example.kv.KeyOptions;
 import dev.outrigger.example.kv.SidecarAccess;
 import dev.outrigger.example.kv.UsageException;
 import dev.outrigger.example.raft.engine.MemberAddress;

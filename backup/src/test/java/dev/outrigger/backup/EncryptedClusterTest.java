@@ -1,0 +1,103 @@
+package dev.outrigger.backup;
+
+import static dev.outrigger.backup.TestKey.OFFLINE;
+import static dev.outrigger.backup.TestKey.ONLINE;
+import static dev.outrigger.backup.TestKey.OTHER;
+import static dev.outrigger.backup.TestKey.encryptingTo;
+import static dev.outrigger.backup.TestNode.backupRequest;
+import static dev.outrigger.backup.TestNode.jobIdOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.outrigger.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class EncryptedClusterTest {
+
+    private static final String LOCATION = "{\"location\":\"" + TestCluster.TEST_LOCATION + "\"}";
+    private static final String RESTORE = backupRequest("b1", "\"restore_mode\":\"overwrite\"");
+
+    @TempDir
+    Path directory;
+
+    private TestCluster cluster;
+
+    /** The member {@code n3} alone leads the table {@code upper}. */
+    private TestCluster.Node start(UnaryOperator<BackupsBuilder> others, UnaryOperator<BackupsBuilder> third)
+            throws IOException {
+        cluster = new TestCluster(directory, builder -> (builder.nodeId.equals("n3") ? third : others).apply(builder));
+        cluster.nodes.values().forEach(node -> node.tables.allowRehearsals());
+        return cluster.node("n1");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        cluster.close();
+    }
+
+    @Test
+    void membersEncryptRehearseAndRestore() throws Exception {
+        TestCluster.Node first = start(ONLINE.withPrivateKey(), ONLINE.withPrivateKey());
+
+        assertThat(first.post("/backup", backupRequest("b1"))).contains("\"status\":\"completed\"");
+        JsonObject proof = first.await(jobIdOf(first.post("/backups/b1/prove", LOCATION)), "completed");
+        first.await(jobIdOf(first.post("/restore", RESTORE)), "completed");
+
+        assertThat(dataFiles()).hasSize(5).allMatch(name -> name.endsWith(".age"));
+        assertThat(proof.object("result").longValue("compared_shards")).isEqualTo(3);
+        await().untilAsserted(() -> assertThat(first.files(TestCluster.UPPER)).containsValue("c at n3"));
+    }
+
+    @Test
+    void aMemberWithoutRecipientsWritesNothing() throws Exception {
+        assertThatTheThirdRefuses(start(encryptingTo(ONLINE), builder -> builder));
+        assertThat(dataFiles()).allMatch(name -> name.endsWith(".age"));
+    }
+
+    @Test
+    void aMemberWithOtherRecipientsWritesNothing() throws Exception {
+        assertThatTheThirdRefuses(start(encryptingTo(ONLINE), encryptingTo(ONLINE, OTHER)));
+    }
+
+    @Test
+    void aMemberWithRecipientsWritesNothingInClear() throws Exception {
+        assertThatTheThirdRefuses(start(builder -> builder, encryptingTo(ONLINE)));
+    }
+
+    private void assertThatTheThirdRefuses(TestCluster.Node first) throws IOException {
+        assertThat(first.post("/backup", backupRequest("b1")))
+                .contains("\"status\":\"partial\"", "member n3: recipients: ");
+        assertThat(dataFiles()).hasSize(3).noneMatch(name -> name.contains("upper"));
+    }
+
+    @Test
+    void aMemberWithoutTheKeyFailsARestoreForAllAndIsNamed() throws Exception {
+        TestCluster.Node first = start(ONLINE.withPrivateKey(), encryptingTo(ONLINE, OFFLINE));
+        first.post("/backup", backupRequest("b1"));
+
+        for (Map.Entry<String, String> request :
+                List.of(Map.entry("/backups/b1/prove", LOCATION), Map.entry("/restore", RESTORE))) {
+            assertThat(first.await(jobIdOf(first.post(request.getKey(), request.getValue())), "failed")
+                            .string("last_error"))
+                    .contains("n3", "identity: none", ONLINE.recipient());
+        }
+
+        assertThat(first.files(TestCluster.UPPER)).containsValue("c at n1");
+        assertThat(first.get("/backups?location=" + TestCluster.TEST_LOCATION)).contains("\"status\":\"completed\"");
+    }
+
+    private List<String> dataFiles() throws IOException {
+        return cluster.stored("b1").names().stream()
+                .filter(name -> !name.contains("cluster"))
+                .toList();
+    }
+}
