@@ -34,7 +34,20 @@ record ReleaseSample(Path root, String host) {
     }
 
     static ReleaseSample unpack(String release, String host, Path root) throws IOException {
-        Path archive = RELEASES.resolve(release).resolve(host + ".tar.gz");
+        extract(RELEASES.resolve(release).resolve(host + ".tar.gz"), root);
+        ReleaseSample sample = new ReleaseSample(root, host);
+        sample.addJobs(sample.state().resolve("tasks"));
+        sample.changePlans(sample::relocate);
+        return sample;
+    }
+
+    /** Unpacks the encrypted backups of kv-node, and their keys. */
+    static ReleaseSample unpackEncrypted(Path root) throws IOException {
+        extract(RELEASES.resolve("encrypted.tar.gz"), root);
+        return new ReleaseSample(root, "kv");
+    }
+
+    private static void extract(Path archive, Path root) throws IOException {
         try (TarArchiveInputStream tar =
                 new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
@@ -45,10 +58,6 @@ record ReleaseSample(Path root, String host) {
                 }
             }
         }
-        ReleaseSample sample = new ReleaseSample(root, host);
-        sample.addJobs(sample.state().resolve("tasks"));
-        sample.changePlans(sample::relocate);
-        return sample;
     }
 
     Path data() {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What kv-node of each release has stored still opens: data, jobs, backups and secrets. */
 final class ReleasedDataTest {
@@ -108,6 +109,63 @@ final class ReleasedDataTest {
         assertThat(admin.backups(sample.location())).containsOnlyKeys("tuesday");
         assertThat(ReleaseSample.files(sample.backups()))
                 .noneMatch(file -> file.toString().endsWith("-monday.tar.zst"));
+    }
+
+    @Test
+    void encryptedBackupsAreListedAndCollectedWithoutAPrivateKey() throws Exception {
+        sample = ReleaseSample.unpackEncrypted(directory);
+        String location = "location=" + sample.location();
+        assertThat(backupFiles()).contains("shard-0-lower-deleted.tar.zst.age", "shard-0-lower-unfinished.tar.zst.age");
+
+        start("--backup-signing-key-file=" + key("signing"));
+
+        assertThat(admin.json("/api/v1/backups?" + location).objects("backups"))
+                .singleElement()
+                .satisfies(backup -> {
+                    assertThat(backup.string("backup_id")).isEqualTo("monday");
+                    assertThat(backup.string("status")).isEqualTo("completed");
+                    assertThat(backup.optionalStrings("recipients").orElseThrow())
+                            .hasSize(2);
+                    assertThat(backup.optionalBoolean("key_missing")).contains(true);
+                    assertThat(backup.optionalString("verified_at")).isPresent();
+                });
+        assertThat(admin.json("/api/v1/backups/monday?" + location)
+                        .object("verification")
+                        .string("depth"))
+                .isEqualTo("stored");
+
+        admin.complete("POST", "/api/v1/gc", "{\"location\":\"" + sample.location() + "\"}");
+        assertThat(backupFiles())
+                .noneMatch(file -> file.endsWith("-deleted.tar.zst.age"))
+                .contains("shard-0-lower-unfinished.tar.zst.age");
+        admin.complete("DELETE", "/api/v1/backups/unfinished?unfinished=true&" + location, "");
+
+        assertThat(backupFiles())
+                .filteredOn(file -> !file.contains("monday") && !file.endsWith(".index"))
+                .containsExactly("deleted-cluster-metadata.json", "unfinished-cluster-metadata.json");
+        assertThat(verify("monday")).isEqualTo("fine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"online", "offline"})
+    void anEncryptedBackupIsVerifiedAndRestoredWithTheKeyOfEitherRecipient(String identity) throws Exception {
+        sample = ReleaseSample.unpackEncrypted(directory);
+
+        start("--backup-signing-key-file=" + key("signing"), "--backup-identity-file=" + key(identity));
+
+        assertThat(verify("monday")).isEqualTo("fine");
+        restore("monday");
+        assertKeys(100);
+    }
+
+    private Path key(String name) {
+        return directory.resolve("keys").resolve(name);
+    }
+
+    private List<String> backupFiles() throws IOException {
+        return ReleaseSample.files(sample.backups()).stream()
+                .map(file -> file.getFileName().toString())
+                .toList();
     }
 
     private String verify(String backup) {
