@@ -180,8 +180,8 @@ public final class BackupsBuilder {
     /**
      * Sets the private keys that open encrypted backups. Default: none; the node cannot restore or rehearse those.
      *
-     * @param keyFile returns the text of a file of {@code age-keygen}, or of several. Called by {@link #open()}, and by any thread for each job or
-     *     request that needs a key. If it throws, the node has no key for now
+     * @param keyFile returns the text of a file of {@code age-keygen}, or of several. Called by {@link #open()}, and by any thread for jobs
+     *     and for lists of encrypted backups, which wait for it. If it throws, the node has no key for now
      */
     public BackupsBuilder decryptWith(Supplier<SecretValue> keyFile) {
         keys.keyFile = Optional.of(requireNonNull(keyFile, "keyFile"));

@@ -11,6 +11,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
@@ -39,6 +40,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
@@ -201,17 +203,44 @@ class EncryptedBackupsTest {
     }
 
     @Test
-    void aKeyThatDisappearsDuringARestoreFailsItAndIsNoDamage() throws Exception {
-        AtomicInteger calls = new AtomicInteger();
-        start(builder -> encryptingTo(ONLINE)
-                .apply(builder)
-                .decryptWith(() -> (calls.incrementAndGet() <= 2 ? ONLINE : OTHER).file()));
+    void aRestoreWaitsForAKeyThatDisappearsBetweenTwoTables() throws Exception {
+        AtomicBoolean missing = new AtomicBoolean();
+        start(builder ->
+                encryptingTo(ONLINE).apply(builder).decryptWith(() -> (missing.get() ? OTHER : ONLINE).file()));
         node.backUp("b1");
+        node.tables.setListener(new StepListener() {
+            @Override
+            public void after(String step) {
+                missing.compareAndSet(false, step.startsWith("commit"));
+            }
+        });
 
         String job = jobIdOf(node.post("/restore", backupRequest("b1", OVERWRITE)));
-
-        assertThat(node.await(job, "failed").string("last_error")).contains(ONLINE.recipient());
+        await().until(() -> node.job(job).longValue("waits") == 1);
+        assertThat(node.job(job).string("last_error")).contains(ONLINE.recipient());
         assertThat(listed("b1").string("status")).isEqualTo("completed");
+
+        node.tables.setListener(StepListener.NONE);
+        missing.set(false);
+        node.advance(Duration.ofMinutes(5));
+        assertThat(node.await(job, "completed").object("result").string("status"))
+                .isEqualTo("completed");
+    }
+
+    @Test
+    void aScheduledVerificationWithoutTheKeySaysSo() throws Exception {
+        start(builder -> encryptingTo(ONLINE)
+                .apply(builder)
+                .policy(BackupPolicy.at(TEST_LOCATION).verifyEvery(Duration.ofHours(1))));
+        node.backUp("b1");
+
+        node.advance(Duration.ofHours(2));
+
+        String job = await().until(() -> node.jobs("scrub"), jobs -> !jobs.isEmpty())
+                .get(0)
+                .string("id");
+        assertThat(node.await(job, "completed").object("result").string("depth"))
+                .isEqualTo("stored");
     }
 
     @Test

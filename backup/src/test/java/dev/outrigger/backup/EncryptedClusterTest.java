@@ -12,8 +12,9 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -80,19 +81,33 @@ class EncryptedClusterTest {
     }
 
     @Test
-    void aMemberWithoutTheKeyFailsARestoreForAllAndIsNamed() throws Exception {
-        TestCluster.Node first = start(ONLINE.withPrivateKey(), encryptingTo(ONLINE, OFFLINE));
+    void aMemberWithoutTheKeyIsNamedAndARestoreWaitsForIt() throws Exception {
+        AtomicReference<TestKey> third = new AtomicReference<>(OTHER);
+        TestCluster.Node first = start(
+                ONLINE.withPrivateKey(),
+                builder -> encryptingTo(ONLINE, OFFLINE)
+                        .apply(builder)
+                        .decryptWith(() -> third.get().file()));
         first.post("/backup", backupRequest("b1"));
+        assertThat(first.await(jobIdOf(first.post("/backups/b1/prove", LOCATION)), "failed")
+                        .string("last_error"))
+                .contains("n3", ONLINE.recipient());
 
-        for (Map.Entry<String, String> request :
-                List.of(Map.entry("/backups/b1/prove", LOCATION), Map.entry("/restore", RESTORE))) {
-            assertThat(first.await(jobIdOf(first.post(request.getKey(), request.getValue())), "failed")
-                            .string("last_error"))
-                    .contains("n3", "identity: none", ONLINE.recipient());
-        }
-
+        String job = jobIdOf(first.post("/restore", RESTORE));
+        await().untilAsserted(() -> assertThat(
+                        later(first, job).optionalString("last_error").orElse(""))
+                .contains("n3", ONLINE.recipient()));
         assertThat(first.files(TestCluster.UPPER)).containsValue("c at n1");
         assertThat(first.get("/backups?location=" + TestCluster.TEST_LOCATION)).contains("\"status\":\"completed\"");
+
+        third.set(OFFLINE);
+        await().until(() -> later(first, job).string("state").equals("completed"));
+        assertThat(first.files(TestCluster.UPPER)).containsValue("c at n3");
+    }
+
+    private JsonObject later(TestCluster.Node node, String job) {
+        cluster.clock.advance(Duration.ofSeconds(3));
+        return node.job(job);
     }
 
     private List<String> dataFiles() throws IOException {

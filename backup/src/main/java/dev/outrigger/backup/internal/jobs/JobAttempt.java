@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.restore.UnknownTableStateException;
 import dev.outrigger.backup.store.StoreException;
@@ -106,6 +107,9 @@ public abstract class JobAttempt {
         if (failure instanceof StoreException store) {
             return store.isPermanent() || !control.mayWait();
         }
+        if (failure instanceof MissingKeyException) {
+            return !control.mayWait();
+        }
         if (failure instanceof OutOfMemoryError && control.mayWait()) {
             return false;
         }
@@ -115,7 +119,7 @@ public abstract class JobAttempt {
     }
 
     /**
-     * Returns the failure of an attempt whose store or disk failed. A job waits for a store that does not answer; if the store refuses, another
+     * Returns the failure of an attempt whose store or disk failed. A job waits for a key, or a store that does not answer; if the store refuses, another
      * attempt would fail too.
      */
     static TaskFailure failure(IOException e) {
@@ -123,12 +127,12 @@ public abstract class JobAttempt {
         if (e instanceof StoreException store) {
             return store.isPermanent() ? TaskFailure.terminal(error, e) : TaskFailure.waiting(error, e);
         }
-        return TaskFailure.retryable(error, e);
+        return e instanceof MissingKeyException ? TaskFailure.waiting(error, e) : TaskFailure.retryable(error, e);
     }
 
     /** Returns the error of a job whose host, store or disk failed. Clients may read it. */
     static String describe(IOException failure) {
-        return failure instanceof UnknownTableStateException
+        return failure instanceof UnknownTableStateException || failure instanceof MissingKeyException
                 ? String.valueOf(failure.getMessage())
                 : Repositories.describe(failure);
     }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.verify.BackupVerifier;
 import dev.outrigger.backup.internal.verify.Scrub;
 import dev.outrigger.backup.store.Location;
@@ -81,6 +82,9 @@ public final class VerifyTask extends MaintenanceTask {
                         result.damaged().stream().limit(MAX_FINDINGS).toList(),
                         (fields, damaged) -> damaged.write(fields, maxFindings))
                 .field("stored", result.stored());
+        if (!result.decrypted()) {
+            json.field("depth", VerificationResult.STORED);
+        }
         if (!result.archived().isEmpty()) {
             json.strings("archived", BackupJson.ids(result.archived()))
                     .field("archived_backups", result.archived().size());

@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
 public record BackupNames(BackupId id, String suffix, boolean encrypted) {
 
     static final String ENCRYPTED = ".age";
-    private static final String ARCHIVE_PREFIX = "shard-";
 
     private static final String MANIFEST_SUFFIX = "-cluster-metadata.json";
     private static final String LOCK_SUFFIX = "-cluster-inprogress.json";
@@ -29,7 +28,6 @@ public record BackupNames(BackupId id, String suffix, boolean encrypted) {
     /** Begins with a letter, so that it differs from the end of an id that is used again. */
     private static final String SUFFIX = "(~[a-z][0-9a-z]{5})?";
 
-    private static final Pattern ARCHIVE = Pattern.compile(ARCHIVE_PREFIX + "([0-9]{1,10})-");
     private static final Pattern SUFFIX_PATTERN = Pattern.compile(SUFFIX);
 
     private static final Pattern DATA_FILE =
@@ -107,26 +105,11 @@ public record BackupNames(BackupId id, String suffix, boolean encrypted) {
 
     /** Returns the name of a shard's archive. */
     public ObjectName shard(TableName table, int shard) {
-        return new ObjectName(
-                ARCHIVE_PREFIX + shard + "-" + table.encoded() + "-" + id + suffix + ".tar.zst" + extension());
+        return new ObjectName("shard-" + shard + "-" + table.encoded() + "-" + id + suffix + ".tar.zst" + extension());
     }
 
     private String extension() {
         return encrypted ? ENCRYPTED : "";
-    }
-
-    /** Returns how the names of all archives begin. */
-    public static String archivePrefix() {
-        return ARCHIVE_PREFIX;
-    }
-
-    /** Returns the id of the shard if a file is an archive of a table with these names. */
-    public Optional<Integer> shardOf(ObjectName file, TableName table) {
-        Matcher matcher = ARCHIVE.matcher(file.value());
-        return matcher.lookingAt()
-                ? Optional.of(Long.valueOf(matcher.group(1)).intValue())
-                        .filter(shard -> shard(table, shard).equals(file))
-                : Optional.empty();
     }
 
     /** Returns the id of the backup if a file is a manifest. */

@@ -42,6 +42,31 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
         return new DataFileName(name, BackupNames.withoutSuffix(matched.group(1)));
     }
 
+    /**
+     * What the name of an encrypted archive tells.
+     *
+     * @param metadata the name of the metadata that the same attempt has written for the table
+     */
+    public record EncryptedArchive(int shard, ObjectName metadata) {
+
+        /** How these names begin. */
+        public static final String PREFIX = "shard-";
+
+        private static final Pattern NAME = Pattern.compile(PREFIX + "([0-9]{1,10})-(.+)\\.tar\\.zst\\.age");
+
+        /** Parses a name; empty for other files. */
+        public static Optional<EncryptedArchive> of(ObjectName name) {
+            Matcher matcher = NAME.matcher(name.value());
+            if (!matcher.matches() || Long.parseLong(matcher.group(1)) > Integer.MAX_VALUE) {
+                return Optional.empty();
+            }
+            return Optional.of(matcher.group(2) + "-metadata.json" + BackupNames.ENCRYPTED)
+                    .filter(ObjectName::isValid)
+                    .map(metadata ->
+                            new EncryptedArchive(Integer.parseInt(matcher.group(1)), new ObjectName(metadata)));
+        }
+    }
+
     /** Returns every id that the backup of this file can have. */
     public List<BackupId> possibleIds() {
         List<BackupId> ids = new ArrayList<>();

@@ -64,17 +64,19 @@ public final class DataFiles {
         return identities(recipients).canRead(recipients);
     }
 
-    /** Throws with {@code UNUSABLE} if it cannot. */
+    /** Rejects a request with {@code UNUSABLE} if it cannot. */
     public void requireKey(Recipients recipients) throws RejectedRequestException {
         if (!canRead(recipients)) {
-            List<String> own = identities(recipients).recipients();
-            throw new RejectedRequestException(
-                    Reason.UNUSABLE,
-                    "identity: " + (own.isEmpty() ? "none" : "only that of " + String.join(", ", own))
-                            + " (expected: the private key of " + String.join(" or ", recipients.keys())
-                            + ", to which the backup is encrypted). This node cannot restore or rehearse it."
-                            + " Give the node such a key, which is BackupsBuilder.decryptWith() in code");
+            throw new RejectedRequestException(Reason.UNUSABLE, describeMissingKey(recipients));
         }
+    }
+
+    private String describeMissingKey(Recipients recipients) {
+        List<String> own = identities(recipients).recipients();
+        return "identity: " + (own.isEmpty() ? "none" : "only that of " + String.join(", ", own))
+                + " (expected: the private key of " + String.join(" or ", recipients.keys())
+                + ", to which the backup is encrypted). This node cannot restore or rehearse it."
+                + " Give the node such a key, which is BackupsBuilder.decryptWith() in code";
     }
 
     private synchronized Identities identities(Recipients needed) {
@@ -88,9 +90,11 @@ public final class DataFiles {
     }
 
     /** Returns what turns the stored bytes of a file into its content. */
-    UnaryOperator<InputStream> decryption(BackupFile file) throws RejectedRequestException {
-        requireKey(file.recipients());
+    UnaryOperator<InputStream> decryption(BackupFile file) throws MissingKeyException {
         Identities keys = identities(file.recipients());
+        if (!keys.canRead(file.recipients())) {
+            throw new MissingKeyException(describeMissingKey(file.recipients()));
+        }
         return stored -> keys.decrypting(stored, file.recipients());
     }
 
@@ -105,12 +109,11 @@ public final class DataFiles {
     /**
      * Reads the metadata of a table in a backup.
      *
-     * @throws RejectedRequestException if this node lacks the key
+     * @throws MissingKeyException if this node lacks the key
      * @throws BadManifestException if the document is missing, or differs from the manifest's hash
      * @throws IOException if the store fails
      */
-    public TableMetadata metadata(ManifestTable table)
-            throws IOException, BadManifestException, RejectedRequestException {
+    public TableMetadata metadata(ManifestTable table) throws IOException, BadManifestException {
         BackupFile file = table.metadata()
                 .orElseThrow(() -> new BadManifestException("table " + table.name() + " is not in the backup"));
         UnaryOperator<InputStream> decryption = decryption(file);

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.names.DataFileName.EncryptedArchive;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
@@ -19,7 +20,9 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -100,13 +103,12 @@ public final class FileRemoval {
     /** Returns the files of a lock that its backup does not name. Metadata comes after its archives, since it may be their only list. */
     private List<ObjectName> unused(LockRecord lock, Manifest decided) throws IOException {
         Set<ObjectName> used = used(decided);
+        Map<ObjectName, Set<Integer>> unlisted = unlistedShards(lock, decided.id(), used);
         List<ObjectName> unused = new ArrayList<>();
         for (LockedTable table : lock.tables()) {
-            BackupNames names = table.names(decided.id());
-            ObjectName metadata = names.metadata(table.name());
-            LockedTable listed = table.shards().isEmpty() && !used.contains(metadata)
-                    ? table.withShards(
-                            table.encrypted() ? shardsBeside(names, table.name()) : shardsIn(metadata, table.name()))
+            ObjectName metadata = table.names(decided.id()).metadata(table.name());
+            LockedTable listed = table.shards().isEmpty() && unlisted.containsKey(metadata)
+                    ? table.withShards(List.copyOf(unlisted.get(metadata)))
                     : table;
             LockRecord.files(decided.id(), listed)
                     .filter(name -> !used.contains(name))
@@ -115,16 +117,34 @@ public final class FileRemoval {
         return unused;
     }
 
-    /** Finds the shards by the names of their archives, since the node may lack the key to the metadata. Without metadata there are none. */
-    private List<Integer> shardsBeside(BackupNames names, TableName table) throws IOException {
-        Set<Integer> shards = new TreeSet<>();
-        if (store.stat(names.metadata(table)).isPresent()) {
-            store.unfinished().forEach(name -> names.shardOf(name, table).ifPresent(shards::add));
-            store.forEach(
-                    BackupNames.archivePrefix(),
-                    object -> names.shardOf(object.name(), table).ifPresent(shards::add));
+    /**
+     * Returns the shards that only unused metadata lists, by the name of that. The node may lack the key to encrypted metadata, so one listing
+     * finds those shards by the names of their archives.
+     */
+    private Map<ObjectName, Set<Integer>> unlistedShards(LockRecord lock, BackupId id, Set<ObjectName> used)
+            throws IOException {
+        Map<ObjectName, Set<Integer>> shards = new HashMap<>();
+        Map<ObjectName, Set<Integer>> encrypted = new HashMap<>();
+        for (LockedTable table : lock.tables()) {
+            ObjectName metadata = table.names(id).metadata(table.name());
+            if (!table.shards().isEmpty() || used.contains(metadata)) {
+                continue;
+            }
+            if (!table.encrypted()) {
+                shards.put(metadata, new TreeSet<>(shardsIn(metadata, table.name())));
+            } else if (store.stat(metadata).isPresent()) {
+                encrypted.put(metadata, new TreeSet<>());
+            }
         }
-        return List.copyOf(shards);
+        if (!encrypted.isEmpty()) {
+            Consumer<ObjectName> add = name -> EncryptedArchive.of(name)
+                    .ifPresent(archive -> Optional.ofNullable(encrypted.get(archive.metadata()))
+                            .ifPresent(ids -> ids.add(archive.shard())));
+            store.unfinished().forEach(add);
+            store.forEach(EncryptedArchive.PREFIX, object -> add.accept(object.name()));
+        }
+        shards.putAll(encrypted);
+        return shards;
     }
 
     /** Returns no shards if the metadata is unreadable. A garbage collection finds their archives, since they have no owner. */

@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.archive.ShardArchiveReader;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -38,7 +37,7 @@ public final class ShardDownload {
     /**
      * Reads one shard.
      *
-     * @throws RejectedRequestException if this node lacks the key
+     * @throws MissingKeyException if this node lacks the key
      * @throws StoreException if the store fails
      * @throws BadManifestException if the archive does not exist, or contains another shard
      * @throws CorruptArchiveException if the archive differs from its manifest
@@ -46,7 +45,7 @@ public final class ShardDownload {
      * @throws InterruptedException if the thread was interrupted
      */
     public void fetch(TableName table, ManifestShard shard, ArchiveDestination destination)
-            throws IOException, InterruptedException, BadManifestException, RejectedRequestException {
+            throws IOException, InterruptedException, BadManifestException {
         ObjectName name = shard.file().name();
         UnaryOperator<InputStream> decryption = repository.files().decryption(shard.file());
         try (InputStream in =

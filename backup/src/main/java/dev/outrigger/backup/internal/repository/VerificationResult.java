@@ -31,7 +31,8 @@ public record VerificationResult(
 
     private static final int MAX_FINDINGS = 1_000;
 
-    private static final String STORED = "stored";
+    /** The {@code depth} of a result without decryption. */
+    public static final String STORED = "stored";
 
     public static VerificationResult of(BackupId id, String token, int files, List<DamagedFile> found) {
         int missing = (int) found.stream()

@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;
@@ -78,7 +79,7 @@ public final class MemberRestore {
     private void runOrFail(Staging key, Step step) throws IOException {
         try {
             step.run();
-        } catch (JobStoppedException | StoreException | UnknownTableStateException e) {
+        } catch (JobStoppedException | StoreException | MissingKeyException | UnknownTableStateException e) {
             throw e;
         } catch (RejectedRequestException | TableExistsException | BadManifestException | CorruptArchiveException e) {
             fail(key, String.valueOf(e.getMessage()), e);
@@ -351,10 +352,9 @@ public final class MemberRestore {
     }
 
     private TableMetadata metadata(RestorePlan plan, PlannedTable table) throws Exception {
-        Optional<TableMetadata> metadata =
-                Optional.ofNullable(metadataCache.get(new Staging(plan.restore(), table.target())));
-        if (metadata.isPresent()) {
-            return metadata.get();
+        TableMetadata cached = metadataCache.get(new Staging(plan.restore(), table.target()));
+        if (cached != null) {
+            return cached;
         }
         try (BackupRepository repository = repositories.open(plan.location())) {
             return repository.files().metadata(source(plan, table, repository));

@@ -63,8 +63,7 @@ public final class RehearsalSpace {
     }
 
     /** Tells whether the host certainly opens the table. Otherwise it may have the backup read, which needs no space. */
-    private boolean hasFingerprints(ManifestTable table, BackupRepository repository)
-            throws IOException, RejectedRequestException {
+    private boolean hasFingerprints(ManifestTable table, BackupRepository repository) throws IOException {
         try {
             return repository.files().metadata(table).fingerprints() > 0;
         } catch (BadManifestException e) {

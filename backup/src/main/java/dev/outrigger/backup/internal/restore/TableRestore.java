@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.restore;
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -100,7 +99,7 @@ public final class TableRestore {
 
     private void fetch(
             ShardDownload download, Location location, BackupTable source, ManifestShard shard, Path directory)
-            throws IOException, InterruptedException, BadManifestException, RejectedRequestException {
+            throws IOException, InterruptedException, BadManifestException {
         try {
             download.fetch(source.name(), shard, ArchiveDestination.directory(directory));
         } catch (BadManifestException | CorruptArchiveException e) {

@@ -64,6 +64,7 @@ public final class Scrub {
      * @param damaged the results of the damaged backups, sorted by id
      * @param archived the backups that were passed over, since they cannot be read now
      * @param stored whether all results are stored beside the backups
+     * @param decrypted false if the node lacked the key of some backups, and has checked only their lengths and hashes
      */
     public record Result(
             int backups,
@@ -72,7 +73,8 @@ public final class Scrub {
             long corrupt,
             List<VerificationResult> damaged,
             List<BackupId> archived,
-            boolean stored) {
+            boolean stored,
+            boolean decrypted) {
 
         static Result of(List<BackupVerifier.Verified> verified, List<BackupId> archived) {
             List<VerificationResult> results =
@@ -84,7 +86,8 @@ public final class Scrub {
                     results.stream().mapToLong(VerificationResult::corrupt).sum(),
                     results.stream().filter(result -> !result.isFine()).toList(),
                     List.copyOf(archived),
-                    verified.stream().allMatch(BackupVerifier.Verified::stored));
+                    verified.stream().allMatch(BackupVerifier.Verified::stored),
+                    results.stream().allMatch(VerificationResult::decrypted));
         }
     }
 

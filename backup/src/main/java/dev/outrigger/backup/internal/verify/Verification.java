@@ -143,7 +143,7 @@ public final class Verification {
     }
 
     private Optional<DamagedFile> verify(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
-            throws IOException, InterruptedException, RejectedRequestException {
+            throws IOException, InterruptedException {
         control.throwIfStopped();
         Optional<DamagedFile> damage;
         try {
@@ -158,7 +158,7 @@ public final class Verification {
     }
 
     private Optional<DamagedFile> findDamage(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
-            throws IOException, InterruptedException, RejectedRequestException {
+            throws IOException, InterruptedException {
         if (!files.canRead(part.file().recipients())) {
             return verifyStored(part, found);
         }
@@ -189,8 +189,7 @@ public final class Verification {
         };
     }
 
-    private Optional<DamagedFile> verifyMetadata(BackupPart part, PartReceiver receiver)
-            throws IOException, RejectedRequestException {
+    private Optional<DamagedFile> verifyMetadata(BackupPart part, PartReceiver receiver) throws IOException {
         try {
             receiver.metadata(files.metadata(part.table()));
             return Optional.empty();
@@ -200,7 +199,7 @@ public final class Verification {
     }
 
     private Optional<DamagedFile> verifyShard(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
-            throws IOException, InterruptedException, RejectedRequestException {
+            throws IOException, InterruptedException {
         Optional<DamagedFile> damage = checkSize(part.file(), found);
         if (damage.isPresent()) {
             control.shardDone();

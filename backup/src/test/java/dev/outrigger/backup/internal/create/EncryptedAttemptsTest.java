@@ -11,8 +11,11 @@ import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.encryption.Identities;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +43,25 @@ class EncryptedAttemptsTest {
         location.attempt(location.store, TestLocation.NODE, "b1").run();
 
         assertThatOnlyTheBackupIsLeft(ONLINE);
+    }
+
+    @Test
+    void anAbortFindsTheArchivesOfAllTablesWithOneListing() throws Exception {
+        location.tables.put("words", Map.of("0/a", "a", "7/b", "b"));
+        location.crashAfter("COMMIT shard-7-words-b1.tar.zst.age", TestLocation.NODE, "b1");
+        AtomicInteger listings = new AtomicInteger();
+        MemoryStore counting = location.store.newClient();
+        counting.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) {
+                listings.addAndGet(operation == MemoryStore.Operation.LIST && name.equals("shard-") ? 1 : 0);
+            }
+        });
+
+        location.attempt(counting, TestLocation.NODE, "b1").abort();
+
+        assertThat(location.names()).containsExactly(TestLocation.manifestName("b1"));
+        assertThat(listings).hasValue(1);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.restore.UnknownTableStateException;
 import dev.outrigger.backup.spi.RestoreId;
@@ -154,7 +155,7 @@ final class RestoreWorkers {
         if (failure instanceof StoreException store) {
             return Repositories.describe(store);
         }
-        return failure instanceof UnknownTableStateException
+        return failure instanceof UnknownTableStateException || failure instanceof MissingKeyException
                 ? String.valueOf(failure.getMessage())
                 : TableException.describe(failure, "a step of the restore fails; the log of that member has more");
     }
