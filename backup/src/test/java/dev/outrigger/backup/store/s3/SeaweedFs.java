@@ -3,55 +3,28 @@ package dev.outrigger.backup.store.s3;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.S3Settings;
-import dev.outrigger.testing.FreePorts;
-import dev.outrigger.testing.Programs;
-import dev.outrigger.testing.Running;
-import dev.outrigger.testing.S3Proxy;
+import dev.outrigger.testing.SeaweedFsServer;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
+import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
+import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
 
-/** A real SeaweedFS on loopback, with the buckets {@code plain} and {@code versions}. */
+/** A real SeaweedFS on loopback, with the buckets {@code plain}, {@code versions} and {@code locked}. */
 public final class SeaweedFs implements AutoCloseable {
 
-    private static final String IDENTITIES = """
-            {"identities": [{"name": "test", "credentials": [{"accessKey": "%s", "secretKey": "%s"}],
-                             "actions": ["Admin", "Read", "Write", "List"]}]}""";
-
-    private final int port = FreePorts.next();
-    private final Running process;
+    private final SeaweedFsServer server;
     final S3Connection connection;
 
     public SeaweedFs(Path directory) throws IOException {
-        Path identities = Files.writeString(
-                directory.resolve("identities.json"), IDENTITIES.formatted(S3Proxy.ACCESS_KEY, S3Proxy.SECRET_KEY));
-        List<String> command = new ArrayList<>(
-                List.of(Programs.path("weed"), "server", "-dir=" + directory, "-s3.config=" + identities));
-        String options =
-                "-ip=127.0.0.1 -ip.bind=127.0.0.1 -s3.ip.bind=127.0.0.1 -s3 -s3.port.iceberg=0 -master.telemetry=false"
-                        + " -master.peers=none -master.volumeSizeLimitMB=256 -volume.max=100 -volume.preStopSeconds=0 -s3.port="
-                        + port;
-        command.addAll(List.of(options.split(" ", -1)));
-        Stream.of(
-                        "master.port",
-                        "master.port.grpc",
-                        "volume.port",
-                        "volume.port.grpc",
-                        "filer.port",
-                        "filer.port.grpc",
-                        "s3.port.grpc")
-                .forEach(option -> command.add("-" + option + "=" + FreePorts.next()));
-        process = Running.start(directory, "weed", command);
+        server = SeaweedFsServer.start(directory, Map.of());
         connection = S3ProxyClients.connect(settings().build());
         try {
             createBuckets();
         } catch (RuntimeException e) {
-            IllegalStateException failure = new IllegalStateException(process.output(), e);
+            IllegalStateException failure = new IllegalStateException(server.output(), e);
             close();
             throw failure;
         }
@@ -66,10 +39,18 @@ public final class SeaweedFs implements AutoCloseable {
                 .client()
                 .putBucketVersioning(put -> put.bucket("versions")
                         .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+        connection.client().createBucket(create -> create.bucket("locked").objectLockEnabledForBucket(true));
+        connection
+                .client()
+                .putObjectLockConfiguration(put -> put.bucket("locked")
+                        .objectLockConfiguration(lock -> lock.objectLockEnabled(ObjectLockEnabled.ENABLED)
+                                .rule(rule -> rule.defaultRetention(retention -> retention
+                                        .mode(ObjectLockRetentionMode.COMPLIANCE)
+                                        .days(1)))));
     }
 
     public S3Settings.Builder settings() {
-        return S3ProxyClients.settings(URI.create("http://127.0.0.1:" + port));
+        return S3ProxyClients.settings(server.endpoint());
     }
 
     public List<String> buckets() {
@@ -81,6 +62,6 @@ public final class SeaweedFs implements AutoCloseable {
     @Override
     public void close() {
         connection.close();
-        process.kill();
+        server.close();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract of stores against a real SeaweedFS, with and without versions. */
+/** The contract of stores against a real SeaweedFS, with and without versions and Object Lock. */
 @Tag("slow")
 @Tag("soak")
 final class SeaweedFsStoreTest {
@@ -74,6 +74,14 @@ final class SeaweedFsStoreTest {
 
         WithVersions() {
             super("versions", List.of(StoreCaveat.KEEPS_VERSIONS));
+        }
+    }
+
+    @Nested
+    class WithObjectLock extends InBucket {
+
+        WithObjectLock() {
+            super("locked", List.of(StoreCaveat.KEEPS_VERSIONS));
         }
     }
 }
