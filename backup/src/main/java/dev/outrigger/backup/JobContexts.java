@@ -51,6 +51,7 @@ final class JobContexts {
                 new SecureRandom());
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
+        metrics.readLocks(queue.tasks(BackupTask.TYPE), BackupTask::locationOf);
         LegacyDamage legacyDamage = new LegacyDamage(backup);
         legacyDamage.readHistory(queue);
         Repositories repositories = new Repositories(

@@ -69,7 +69,7 @@ class CatalogRoutesTest {
                 + "\",\"kv_node_version\":\"1.0\",\"status\":\"completed\",\"verified_at\":null,\"proven_at\":null,\"proven_by\":null,\"size_bytes\":"
                 + node.stored(id).manifest().orElseThrow().sizeBytes()
                 + ",\"writer\":\"node-1\",\"sequence\":" + sequence
-                + ",\"rule\":null,\"retention\":\"stays: no rule applies to it\",\"encrypted\":false,\"recipients\":[],\"key_missing\":false,\"restores\":[]}";
+                + ",\"rule\":null,\"retention\":\"stays: no rule applies to it\",\"encrypted\":false,\"recipients\":[],\"key_missing\":false,\"locked_until\":null,\"restores\":[]}";
     }
 
     @Test
@@ -145,7 +145,7 @@ class CatalogRoutesTest {
                                 + TEST_LOCATION
                                 + "\",\"status\":\"corrupt\",\"verified_at\":null,\"proven_at\":null,\"proven_by\":null,\"size_bytes\":null,"
                                 + "\"writer\":null,\"sequence\":null,\"rule\":null,\"retention\":"
-                                + "\"no rule deletes a backup while the manifest of b1 is unreadable\",\"encrypted\":null,\"recipients\":[],\"key_missing\":false,\"restores\":[]}],\"truncated\":false,\"next\":null}");
+                                + "\"no rule deletes a backup while the manifest of b1 is unreadable\",\"encrypted\":null,\"recipients\":[],\"key_missing\":false,\"locked_until\":null,\"restores\":[]}],\"truncated\":false,\"next\":null}");
     }
 
     @Test

@@ -85,7 +85,8 @@ final class GeneratedBackups {
                                         0,
                                         0,
                                         writer))))
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 
     /** Writes manifest and index entry of a backup to a store. */

@@ -50,6 +50,19 @@ public interface ObjectStore extends AutoCloseable {
         return stat(name).map(object -> new ObjectStatus(object, false));
     }
 
+    /**
+     * An object, and how long the store protects it.
+     *
+     * @param lockedUntil until when nobody can destroy this version of the object: the end of its retention by Object Lock in compliance
+     *     mode. Empty if it has none, or the caller may not read it
+     */
+    record Protection(StoredObject object, Optional<Instant> lockedUntil) {}
+
+    /** Returns length, version and protection of an object, if it exists. Takes no more requests than {@link #stat}. */
+    default Optional<Protection> protection(ObjectName name) throws IOException {
+        return stat(name).map(object -> new Protection(object, Optional.empty()));
+    }
+
     /** Returns when an object was written, by the clock of the store, if the object exists. */
     Optional<Instant> modifiedAt(ObjectName name) throws IOException;
 

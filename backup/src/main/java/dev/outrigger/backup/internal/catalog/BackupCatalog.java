@@ -127,7 +127,7 @@ public final class BackupCatalog {
 
     /** Returns what that list says about one backup. */
     public static BackupEntry entry(BackupRepository repository, Manifest backup) throws IOException {
-        return BackupEntry.of(backup, repository.location().toString())
+        return BackupEntry.of(backup, repository.location().toString(), repository.lockedUntil(backup))
                 .with(repository.verifications().of(backup.id()));
     }
 

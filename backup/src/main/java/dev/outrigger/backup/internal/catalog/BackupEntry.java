@@ -27,6 +27,7 @@ import java.util.OptionalLong;
  * @param origin its writer and retention rule; empty for backups of earlier versions
  * @param status of the backup
  * @param recipients to which the backup is encrypted
+ * @param lockedUntil until when the store protects the backup at this location, if it does
  * @param checks when it was last checked; the result is part of the status
  * @param sizeBytes the total size of its files
  * @param retention when a rule may delete the backup, for people; empty for backups of other writers
@@ -41,6 +42,7 @@ public record BackupEntry(
         Optional<BackupOrigin> origin,
         EntryStatus status,
         Recipients recipients,
+        Optional<Instant> lockedUntil,
         Checks checks,
         OptionalLong sizeBytes,
         Optional<String> retention,
@@ -58,7 +60,7 @@ public record BackupEntry(
         static final Checks NONE = new Checks(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    static BackupEntry of(Manifest manifest, String location) {
+    static BackupEntry of(Manifest manifest, String location, Optional<Instant> lockedUntil) {
         return new BackupEntry(
                 manifest.id(),
                 Optional.of(manifest.timestamp()),
@@ -68,6 +70,7 @@ public record BackupEntry(
                 manifest.origin(),
                 manifest.status() == ManifestStatus.PARTIAL ? EntryStatus.PARTIAL : EntryStatus.COMPLETED,
                 manifest.recipients(),
+                lockedUntil,
                 Checks.NONE,
                 OptionalLong.of(manifest.sizeBytes()),
                 Optional.empty(),
@@ -84,6 +87,7 @@ public record BackupEntry(
                 Optional.empty(),
                 EntryStatus.CORRUPT,
                 Recipients.NONE,
+                Optional.empty(),
                 Checks.NONE,
                 OptionalLong.empty(),
                 Optional.empty(),
@@ -108,6 +112,7 @@ public record BackupEntry(
                 origin,
                 damaged ? EntryStatus.DAMAGED : status,
                 recipients,
+                lockedUntil,
                 new Checks(
                         valid.map(VerificationName::time),
                         last(good, Outcome.VERIFIED),
@@ -142,6 +147,7 @@ public record BackupEntry(
                 origin,
                 status,
                 recipients,
+                lockedUntil,
                 checks,
                 sizeBytes,
                 retention,
@@ -158,6 +164,7 @@ public record BackupEntry(
                 origin,
                 status,
                 recipients,
+                lockedUntil,
                 checks,
                 sizeBytes,
                 description,

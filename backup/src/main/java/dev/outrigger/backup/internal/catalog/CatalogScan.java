@@ -252,8 +252,10 @@ final class CatalogScan implements BackupRepository.Visitor {
 
     private Optional<Found> read(Listed listed) throws IOException {
         Optional<Manifest> manifest;
+        Optional<Instant> lockedUntil;
         try {
             manifest = repository.manifests().read(listed.id());
+            lockedUntil = manifest.isPresent() ? repository.lockedUntil(manifest.get()) : Optional.empty();
         } catch (BadManifestException e) {
             // Perhaps another version was read. The listed one can return, if somebody repairs the manifest from a
             // copy.
@@ -274,11 +276,12 @@ final class CatalogScan implements BackupRepository.Visitor {
         }
         boolean isBackup = manifest.get().status().isBackup();
         cache.putTimestamp(listed.key(), isBackup ? manifest.get().timestamp() : CatalogCache.TOMBSTONE);
-        return isBackup ? Optional.of(found(listed, content(listed, manifest.get()))) : Optional.empty();
+        return isBackup
+                ? Optional.of(found(listed, content(listed, BackupEntry.of(manifest.get(), location, lockedUntil))))
+                : Optional.empty();
     }
 
-    private CachedBackup content(Listed listed, Manifest manifest) throws IOException {
-        BackupEntry entry = BackupEntry.of(manifest, location);
+    private CachedBackup content(Listed listed, BackupEntry entry) throws IOException {
         List<VerificationName> results = retention.dependsOnDamage(entry) ? listed.results() : List.of();
         CachedBackup backup = CachedBackup.of(entry, repository.verifications().damagedTables(entry.tables(), results));
         // Most backups have the tables of the one before, and a batch of thousands of tables each would be large.

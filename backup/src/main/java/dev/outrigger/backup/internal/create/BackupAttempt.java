@@ -19,6 +19,8 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.log.Log;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,14 +119,17 @@ public final class BackupAttempt {
             List<ManifestTable> tables = new BackupTables(writer, attempt).write();
             if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
                 abort();
-                return new BackupOutcome(request.id(), tables, snapshots.warnings());
+                return new BackupOutcome(request.id(), tables, snapshots.warnings(), Optional.empty());
             }
-            snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards());
+            Optional<Instant> lockedUntil =
+                    snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards());
             control.throwIfStopped();
-            Manifest manifest = newManifest(tables, lock.sequence());
+            Manifest manifest = newManifest(tables, lock.sequence(), lockedUntil);
             Manifest decided = commit(manifest);
             BackupOutcome outcome = outcome(decided);
-            return decided.equals(manifest) ? new BackupOutcome(request.id(), tables, snapshots.warnings()) : outcome;
+            return decided.equals(manifest)
+                    ? new BackupOutcome(request.id(), tables, snapshots.warnings(), outcome.lockedUntil())
+                    : outcome;
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.CANCELED) {
                 abort();
@@ -193,7 +198,11 @@ public final class BackupAttempt {
     private BackupOutcome outcome(Manifest decided) throws IOException, BackupConflictException {
         release(ownLock(), decided);
         if (decided.token().equals(request.token()) && decided.status().isBackup()) {
-            return new BackupOutcome(request.id(), inRequestedOrder(decided.tables()), snapshots.warnings());
+            return new BackupOutcome(
+                    request.id(),
+                    inRequestedOrder(decided.tables()),
+                    snapshots.warnings(),
+                    repository.lockedUntil(decided));
         }
         throw conflict("it is " + describe(decided));
     }
@@ -224,7 +233,7 @@ public final class BackupAttempt {
         };
     }
 
-    private Manifest newManifest(List<ManifestTable> tables, long sequence) {
+    private Manifest newManifest(List<ManifestTable> tables, long sequence, Optional<Instant> lockedUntil) {
         boolean complete = tables.stream().allMatch(table -> table.status() == TableStatus.COMPLETED);
         return new Manifest(
                 request.id(),
@@ -235,7 +244,8 @@ public final class BackupAttempt {
                 complete ? ManifestStatus.COMPLETED : ManifestStatus.PARTIAL,
                 capabilities,
                 request.location().toString(),
-                tables.stream().map(this::asStored).toList());
+                tables.stream().map(this::asStored).toList(),
+                lockedUntil.map(until -> until.truncatedTo(ChronoUnit.MILLIS)));
     }
 
     /** The error of a table may name its files, which only the recipients may know. */

@@ -4,7 +4,9 @@ import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -13,8 +15,10 @@ import java.util.stream.Stream;
  * @param id of the backup
  * @param tables in the requested order
  * @param warnings what was left out, or would prevent a restore; for people
+ * @param lockedUntil until when the store protects the backup, if it does
  */
-public record BackupOutcome(BackupId id, List<ManifestTable> tables, List<String> warnings) {
+public record BackupOutcome(
+        BackupId id, List<ManifestTable> tables, List<String> warnings, Optional<Instant> lockedUntil) {
 
     /** Says why there is no backup, if the status is {@code failed}. */
     public String failure() {
@@ -33,6 +37,6 @@ public record BackupOutcome(BackupId id, List<ManifestTable> tables, List<String
 
     public BackupOutcome withWarning(String warning) {
         return new BackupOutcome(
-                id, tables, Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+                id, tables, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), lockedUntil);
     }
 }

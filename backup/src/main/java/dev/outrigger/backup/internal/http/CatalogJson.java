@@ -82,7 +82,8 @@ final class CatalogJson {
             json.field("encrypted", entry.recipients().encrypt());
         }
         json.strings("recipients", entry.recipients().keys())
-                .field("key_missing", page.keyMissing().contains(entry.id()));
+                .field("key_missing", page.keyMissing().contains(entry.id()))
+                .field("locked_until", entry.lockedUntil().orElse(null));
         entry.error().ifPresent(error -> json.field("error", error));
         writeRestores(json, page.restores().getOrDefault(entry.id(), List.of()));
     }

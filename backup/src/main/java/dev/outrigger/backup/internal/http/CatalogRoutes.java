@@ -103,7 +103,8 @@ public final class CatalogRoutes {
             .query("cursor", JsonSchema.string(), "The field next of the previous page. Requires location.")
             .responses(
                     200,
-                    "The backups, newest first. Each has the version of the product in <product>_version.",
+                    "The backups, newest first. Each has the version of the product in <product>_version, and in locked_until"
+                            + " the time until which Object Lock protects it, or null.",
                     Response.JSON,
                     JsonSchema.object()
                             .field("backups", JsonSchema.listOf(JsonSchema.any()))

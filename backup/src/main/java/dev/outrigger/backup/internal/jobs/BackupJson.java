@@ -37,7 +37,12 @@ public final class BackupJson {
                 outcome.tables().stream().map(TableResult::of).toList(),
                 outcome.status(),
                 outcome.tables().isEmpty() ? Optional.of(outcome.failure()) : Optional.empty(),
-                outcome.warnings());
+                json -> {
+                    outcome.lockedUntil().ifPresent(until -> json.field("locked_until", until));
+                    if (!outcome.warnings().isEmpty()) {
+                        json.strings("warnings", first(outcome.warnings()));
+                    }
+                });
     }
 
     /**
@@ -55,12 +60,12 @@ public final class BackupJson {
                         .toList(),
                 JobOutcome.FAILED.label(),
                 reason.filter(text -> tables.isEmpty()),
-                List.of());
+                json -> {});
     }
 
     /** Returns the document of a backup whose job has not ended. */
     public static byte[] running(BackupId id, TaskId job) {
-        return backup(id, job, List.of(), "running", Optional.empty(), List.of());
+        return backup(id, job, List.of(), "running", Optional.empty(), json -> {});
     }
 
     private static byte[] backup(
@@ -69,16 +74,14 @@ public final class BackupJson {
             List<TableResult> tables,
             String status,
             Optional<String> error,
-            List<String> warnings) {
+            JsonWriter.Part more) {
         return truncateTables(
                 tables,
                 lines -> JsonWriter.object(json -> {
                     json.field("backup_id", id.clientId()).field("job_id", job.value());
                     write(json, lines, tables.size(), status);
                     error.ifPresent(text -> json.field("error", text));
-                    if (!warnings.isEmpty()) {
-                        json.strings("warnings", first(warnings));
-                    }
+                    more.writeTo(json);
                 }));
     }
 

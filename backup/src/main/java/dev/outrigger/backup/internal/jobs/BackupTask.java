@@ -63,6 +63,7 @@ public final class BackupTask extends JobAttempt {
             throw failed(SavedOutcome.ended(document), outcome.failure());
         }
         services.metrics().backup().recordEnd(outcome.outcome(), request.requestedAt());
+        services.metrics().recordLock(request.location(), outcome.status(), outcome.lockedUntil());
         JobServices.followUp(request.location(), maintenance::submitAfterBackup);
         return new TaskResult(Optional.of(document));
     }

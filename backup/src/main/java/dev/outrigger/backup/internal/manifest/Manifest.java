@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param capabilities of the store
  * @param location of the backup when it was written
  * @param tables sorted by name
+ * @param lockedUntil until when the store protects all files at that location, as of the commit; empty if it does not protect one of them
  */
 public record Manifest(
         BackupId id,
@@ -35,7 +36,8 @@ public record Manifest(
         ManifestStatus status,
         StoreCapabilities capabilities,
         String location,
-        List<ManifestTable> tables) {
+        List<ManifestTable> tables,
+        Optional<Instant> lockedUntil) {
 
     /** @throws ArithmeticException if the sum of the lengths of the files, or of their contents, overflows */
     public Manifest {
@@ -56,7 +58,7 @@ public record Manifest(
 
     /** Returns a copy with another status. */
     public Manifest withStatus(ManifestStatus other) {
-        return new Manifest(id, timestamp, origin, product, token, other, capabilities, location, tables);
+        return new Manifest(id, timestamp, origin, product, token, other, capabilities, location, tables, lockedUntil);
     }
 
     /** Returns a table by its name, if the manifest has it. */

@@ -63,6 +63,7 @@ public class ManifestCodec {
                 .field("timestamp", manifest.timestamp());
         manifest.origin().ifPresent(origin -> origin.write(json));
         manifest.recipients().write(json);
+        manifest.lockedUntil().ifPresent(until -> json.field("locked_until", until));
         json.field("product", manifest.product().name())
                 .field(manifest.product().versionField(), manifest.product().version())
                 .field("token", manifest.token())
@@ -129,7 +130,8 @@ public class ManifestCodec {
                         storage.optionalBoolean("conditional_put").orElse(false),
                         storage.optionalBoolean("md5_verified").orElse(false)),
                 location,
-                tables);
+                tables,
+                json.optionalString("locked_until").map(Instant::parse));
     }
 
     private static void requireDistinct(List<ManifestTable> tables) throws BadManifestException {

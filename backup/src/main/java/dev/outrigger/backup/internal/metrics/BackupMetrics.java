@@ -1,16 +1,19 @@
 package dev.outrigger.backup.internal.metrics;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.repository.FileState;
 import dev.outrigger.backup.internal.retention.BackupTotals.Group;
 import dev.outrigger.backup.internal.retention.BackupTotals.Total;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.task.Task;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,6 +38,9 @@ public final class BackupMetrics {
 
     private final LongAdder failedRehearsals = new LongAdder();
     private final Map<Location, LocationSummary> locations = new ConcurrentHashMap<>();
+
+    /** Of the last completed backup in a bucket. */
+    private volatile Optional<Instant> lockedUntil = Optional.empty();
 
     public BackupMetrics(InstantSource clock) {
         this.backup = new TransferMetrics(clock);
@@ -61,6 +67,23 @@ public final class BackupMetrics {
     public void readHistory(Stream<Task> backups, Stream<Task> restores) {
         backup.readHistory(backups);
         restore.readHistory(restores);
+    }
+
+    /** Records until when a backup is locked. A directory cannot lock, so a backup there hides nothing that is known of a bucket. */
+    public void recordLock(Location location, String status, Optional<Instant> until) {
+        if (location instanceof S3Location && status.equals(JobOutcome.COMPLETED.label())) {
+            lockedUntil = until;
+        }
+    }
+
+    /** Does the same for the backups of earlier processes. */
+    public void readLocks(Stream<Task> backups, Function<Task, Optional<Location>> locationOf) {
+        backup.readResults(
+                backups,
+                (job, result) -> recordLock(
+                        locationOf.apply(job).orElseThrow(),
+                        result.string("status"),
+                        result.optionalString("locked_until").map(Instant::parse)));
     }
 
     public void recordAbortedUploads(long uploads) {
@@ -121,6 +144,10 @@ public final class BackupMetrics {
                 state -> damaged()
                         .mapToLong(files -> state == FileState.MISSING ? files.missing() : files.corrupt())
                         .sum()));
+        families.add(MetricFamily.gauge(
+                prefix + "_backup_locked_until_timestamp_seconds",
+                "Time until which Object Lock protects the last completed backup in a bucket; 0 if it does not, or this node knows none.",
+                () -> lockedUntil.map(Instant::getEpochSecond).orElse(0L)));
         families.addAll(rehearsalFamilies(prefix + "_backup"));
         families.add(MetricFamily.counter(
                 prefix + "_backup_aborted_uploads_total",

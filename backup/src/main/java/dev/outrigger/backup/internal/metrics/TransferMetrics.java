@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.metrics;
 
 import dev.outrigger.backup.internal.context.JobOutcome;
+import dev.outrigger.json.JsonObject;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Metrics of backups or of restores since the start of the process. Safe for use by many threads. */
@@ -48,6 +50,11 @@ public final class TransferMetrics {
 
     /** Reads the jobs of earlier processes, which are not counted. */
     void readHistory(Stream<Task> jobs) {
+        readResults(jobs, (job, result) -> updateLast(result.string("status"), job.createdAt(), endOf(job)));
+    }
+
+    /** Passes on the results of jobs, in the order in which these have ended. */
+    void readResults(Stream<Task> jobs, BiConsumer<Task, JsonObject> reader) {
         // The last one counts. A time in the future comes from a clock that was wrong once, and must not be it.
         Instant now = clock.instant();
         jobs.filter(job -> job.result().json().isPresent())
@@ -55,8 +62,7 @@ public final class TransferMetrics {
                         .thenComparing(TransferMetrics::endOf))
                 .forEach(job -> {
                     try {
-                        String status = job.result().object().orElseThrow().string("status");
-                        updateLast(status, job.createdAt(), endOf(job));
+                        reader.accept(job, job.result().object().orElseThrow());
                     } catch (RuntimeException e) {
                         LOG.warn("The result of {} cannot be read", job, e);
                     }

@@ -133,6 +133,7 @@ public final class BackupCommit {
                 status,
                 new StoreCapabilities(false, false),
                 "",
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

@@ -6,8 +6,10 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.Location;
@@ -15,6 +17,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.ObjectStore.Protection;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreProbe;
@@ -158,6 +161,25 @@ public final class BackupRepository implements AutoCloseable {
     /** Does the same for files that may be archived. */
     public List<Optional<StoredObject>> stat(List<ObjectName> names, int parallelShards) throws IOException {
         return lookUp(names, store::stat, parallelShards);
+    }
+
+    /** Does the same, and tells until when the store protects each file. */
+    public List<Optional<Protection>> protection(List<ObjectName> names, int parallelShards) throws IOException {
+        return lookUp(names, store::protection, parallelShards);
+    }
+
+    /**
+     * Returns until when the store protects a backup at this location. The date in a manifest covers neither the manifest itself, which was
+     * written later, nor a copy. Sends one request if the manifest has a date.
+     */
+    public Optional<Instant> lockedUntil(Manifest backup) throws IOException {
+        Optional<Instant> files = backup.lockedUntil();
+        if (files.isEmpty() || !backup.location().equals(location.toString())) {
+            return Optional.empty();
+        }
+        return store.protection(new BackupNames(backup.id()).manifest())
+                .flatMap(Protection::lockedUntil)
+                .map(own -> own.isBefore(files.get()) ? own : files.get());
     }
 
     @FunctionalInterface

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
@@ -91,6 +92,17 @@ public final class S3Store implements ObjectStore {
         return head.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ObjectStatus(toStoredObject(name, head.get()), lookup.isArchived(head.get())));
+    }
+
+    /** Governance mode does not count: a key with {@code s3:BypassGovernanceRetention} can end it, and the node may have such a key. */
+    @Override
+    public Optional<Protection> protection(ObjectName name) throws IOException {
+        Optional<HeadObjectResponse> head = bucket.head(name);
+        Optional<Instant> lockedUntil = head.filter(object -> object.objectLockMode() == ObjectLockMode.COMPLIANCE)
+                .map(HeadObjectResponse::objectLockRetainUntilDate);
+        return head.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Protection(toStoredObject(name, head.get()), lockedUntil));
     }
 
     private StoredObject toStoredObject(ObjectName name, HeadObjectResponse head) throws IOException {

@@ -96,6 +96,7 @@ class BackupCatalogTest {
                                 new BackupOrigin(new WriterName(TestLocation.NODE), 1, Optional.of(TestLocation.RULE))),
                         EntryStatus.PARTIAL,
                         Recipients.NONE,
+                        Optional.empty(),
                         BackupEntry.Checks.NONE,
                         OptionalLong.of(bytes),
                         Optional.empty(),

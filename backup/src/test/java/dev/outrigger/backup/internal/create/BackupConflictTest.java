@@ -166,7 +166,8 @@ class BackupConflictTest {
                         ManifestStatus.ABORTED,
                         manifest.capabilities(),
                         "",
-                        List.of()));
+                        List.of(),
+                        Optional.empty()));
     }
 
     private int steps() throws Exception {

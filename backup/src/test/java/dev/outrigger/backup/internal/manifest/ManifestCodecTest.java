@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.internal.manifest.SampleDocuments.Malformed;
 import dev.outrigger.backup.internal.names.BackupNames;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +60,8 @@ class ManifestCodecTest {
                 manifest.status(),
                 manifest.capabilities(),
                 manifest.location(),
-                List.of(table));
+                List.of(table),
+                Optional.empty());
     }
 
     @Test

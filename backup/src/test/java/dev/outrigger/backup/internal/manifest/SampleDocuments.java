@@ -84,7 +84,8 @@ final class SampleDocuments {
                 ManifestStatus.PARTIAL,
                 new StoreCapabilities(true, false),
                 "file:///b",
-                List.of(table(), ManifestTable.failed(LOST, "why")));
+                List.of(table(), ManifestTable.failed(LOST, "why")),
+                Optional.empty());
     }
 
     static LockRecord lock() {

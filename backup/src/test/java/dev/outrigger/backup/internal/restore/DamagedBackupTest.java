@@ -293,7 +293,8 @@ class DamagedBackupTest {
                     manifest.capabilities(),
                     "s3://memory",
                     List.of(ManifestTable.completed(
-                            RestoreFixture.ORDERS, orders.metadata().orElseThrow(), shards)));
+                            RestoreFixture.ORDERS, orders.metadata().orElseThrow(), shards)),
+                    Optional.empty());
             byte[] archive = content(right.file().name());
             sharedStore.replace(right.file().name(), content(wrong.file().name()));
             sharedStore.replace(MANIFEST, new ManifestCodec(ManifestSigner.NONE).encode(forged));

@@ -28,7 +28,8 @@ class BackupTotalsTest {
                 ManifestStatus.COMPLETED,
                 new StoreCapabilities(true, true),
                 TestLocation.LOCATION,
-                List.of()));
+                List.of(),
+                Optional.empty()));
     }
 
     @Test

@@ -70,6 +70,9 @@ public final class FakeS3 implements AutoCloseable {
     public volatile boolean versioned;
     public volatile boolean ignoresCondition;
 
+    /** The headers of Object Lock that a new object gets, by its key. */
+    public volatile Function<String, Map<String, String>> defaultRetention = key -> Map.of();
+
     /** The policy of the bucket denies a write without this key. */
     public volatile Optional<String> demandedKey = Optional.empty();
 
@@ -161,6 +164,14 @@ public final class FakeS3 implements AutoCloseable {
     /** Changes what HEAD shows of some objects, as a lifecycle rule or RestoreObject does. */
     public synchronized void setHeader(Collection<String> keys, String name, String value) {
         keys.forEach(key -> objects.get(key).headers().put(name, value));
+    }
+
+    /** Writes the objects below one prefix to another one, as new objects. */
+    public synchronized void copy(String from, String to) {
+        for (String key : keys(from)) {
+            Call call = new Call("PutObject", to + key.substring(from.length()), Map.of(), new Headers(), new byte[0]);
+            put(call, call, objects.get(key).content());
+        }
     }
 
     public synchronized Optional<String> header(String key, String name) {
@@ -305,6 +316,11 @@ public final class FakeS3 implements AutoCloseable {
             return Optional.of(Answer.error(404, "NoSuchBucket"));
         }
         boolean begins = call.operation().matches("PutObject|CreateMultipartUpload");
+        if (!defaultRetention.apply(call.key()).isEmpty()
+                && call.operation().matches("PutObject|UploadPart")
+                && call.header("Content-MD5").isEmpty()) {
+            return Optional.of(Answer.error(400, "InvalidRequest"));
+        }
         if (!begins && call.header(ENCRYPTION).isPresent()) {
             return Optional.of(Answer.error(400, "InvalidArgument"));
         }
@@ -351,7 +367,11 @@ public final class FakeS3 implements AutoCloseable {
         if (call.operation().equals("GetObject") && object.isArchived()) {
             return Answer.error(403, "InvalidObjectState");
         }
-        return new Answer(200, Map.copyOf(object.headers()), object.content());
+        Map<String, String> headers = new HashMap<>(object.headers());
+        headers.keySet()
+                .removeIf(name ->
+                        name.startsWith("x-amz-object-lock-") && !isAllowed("s3:GetObjectRetention", call.key()));
+        return new Answer(200, headers, object.content());
     }
 
     private Answer list(Call call) {
@@ -387,7 +407,7 @@ public final class FakeS3 implements AutoCloseable {
         if (call.header("If-None-Match").isPresent() && objects.containsKey(call.key()) && !ignoresCondition) {
             return Answer.error(412, "PreconditionFailed");
         }
-        Map<String, String> headers = new HashMap<>();
+        Map<String, String> headers = new HashMap<>(defaultRetention.apply(call.key()));
         headers.put("ETag", "\"" + ++changes + "\"");
         headers.put(
                 "Last-Modified",

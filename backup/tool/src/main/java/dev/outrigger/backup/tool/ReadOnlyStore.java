@@ -35,6 +35,11 @@ final class ReadOnlyStore implements ObjectStore {
     }
 
     @Override
+    public Optional<Protection> protection(ObjectName name) throws IOException {
+        return store.protection(name);
+    }
+
+    @Override
     public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
         return store.modifiedAt(name);
     }

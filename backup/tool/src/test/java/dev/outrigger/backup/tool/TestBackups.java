@@ -128,7 +128,8 @@ final class TestBackups {
                         : ManifestStatus.COMPLETED,
                 new StoreCapabilities(true, false),
                 "file:///var/backups",
-                List.of(tables)));
+                List.of(tables),
+                Optional.empty()));
     }
 
     Manifest write(Manifest manifest) throws IOException {
