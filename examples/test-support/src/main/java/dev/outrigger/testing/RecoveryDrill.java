@@ -59,8 +59,11 @@ public final class RecoveryDrill implements AutoCloseable {
         return new RecoveryDrill(guide, key, bucket);
     }
 
-    /** The real jar exists only after {@code mvn package}. This one has its name and main class, and refers to the classes of the build. */
-    private static void installTool(Path directory) throws IOException {
+    /**
+     * Puts the backup tool below a directory. The real jar exists only after {@code mvn package}. This one has its name and main class, and
+     * refers to the classes of the build.
+     */
+    public static void installTool(Path directory) throws IOException {
         Manifest manifest = new Manifest();
         Attributes main = manifest.getMainAttributes();
         main.put(Attributes.Name.MANIFEST_VERSION, "1.0");
