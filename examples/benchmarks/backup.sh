@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Compares backup and restore of a node's table with tar and zstd on the same disk: "tar -I 'zstd -3 -T2'" and "zstd -dc | tar x". The node
-# is called over HTTP, with a heap of 64 MiB. README.md describes the method. Needs JDK 17, Maven, curl, tar and zstd.
+# is called over HTTP, with a heap of 64 MiB. README.md describes the method. Needs JDK 17, Maven, curl, tar, zstd, age and restic.
 #
-#   examples/benchmarks/backup.sh                1 GiB in 64 files as 1, 4 and 64 shards, and 20,000 small files
+#   examples/benchmarks/backup.sh                1 GiB in 64 files as 1, 4 and 64 shards, plain and encrypted, and 20,000 small files
+#   examples/benchmarks/backup.sh --encrypted    only the encrypted case, beside "tar | zstd | age" and restic
 #   examples/benchmarks/backup.sh --small        only the 20,000 small files
 #   examples/benchmarks/backup.sh --huge         10 GiB of generated data, without tar
 #   examples/benchmarks/backup.sh --probes       /health/quick every 5 ms, with and without backups
@@ -10,7 +11,7 @@
 #
 # Exits with status 1 if the warm node is slower in a median, or restored data differs.
 #
-#   ROUNDS=5 TURNS=5 SHARDS="1 4 64" WARM_UPS=3 DIRECTORY=/var/tmp JAVA_OPTIONS="-Xmx64m -XX:+UseSerialGC" examples/benchmarks/backup.sh
+#   ROUNDS=5 TURNS=5 SHARDS="1 4 64" WARM_UPS=3 DIRECTORY=/var/tmp JAVA=java JAVA_OPTIONS="-Xmx64m -XX:+UseSerialGC" examples/benchmarks/backup.sh
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -18,11 +19,21 @@ mode=${1:---all}
 rounds=${ROUNDS:-5}
 turns=${TURNS:-5}
 shards=${SHARDS:-1 4 64}
+java=${JAVA:-java}
 read -ra jvm <<<"${JAVA_OPTIONS:--Xmx64m -XX:+UseSerialGC}"
 port=18084
 base=http://127.0.0.1:$port
 package=dev.outrigger.example.bench.backup
 mib=1048576
+
+# What the node is compared with. The encrypted case replaces these.
+keys=()
+pack=pack
+unpack=unpack
+peer="tar and zstd"
+restic=
+has_goal=yes
+source examples/benchmarks/backup-encrypted.sh
 
 work=$(mktemp -d "${DIRECTORY:-/var/tmp}/outrigger-backup.XXXXXX")
 node=
@@ -63,7 +74,8 @@ memory_kib() { sed -n "s/^$1:[^0-9]*\([0-9]*\) kB/\1/p" "/proc/$node/status"; }
 
 # Starts a node with a "stored" or a "synthetic" table.
 start_node() {
-    java "${jvm[@]}" -cp "$class_path" "$package.BackupNode" "$port" "$1" "$work" "$files" "$file_bytes" "$shard_count" >"$work/node.log" 2>&1 &
+    "$java" "${jvm[@]}" -cp "$class_path" "$package.BackupNode" "$port" "$1" "$work" "$files" "$file_bytes" "$shard_count" "${keys[@]}" \
+        >"$work/node.log" 2>&1 &
     node=$!
     local end=$((SECONDS + 60))
     until [[ $(curl --silent --output /dev/null --write-out '%{http_code}' "$base/ready") == 200 ]] && accepts_jobs; do
@@ -165,19 +177,19 @@ unpack() {
 their_backup() {
     rm -rf "$work/tar" && mkdir "$work/tar"
     settle
-    timed_command pack
+    timed_command "$pack"
 }
 
 their_restore() {
     put_away "$work/untar" && mkdir "$work/untar"
     settle
-    timed_command unpack
+    timed_command "$unpack"
 }
 
-# Runs the turns of "backup" or "restore". For each turn prints "turn ROUND" and the milliseconds and CPU milliseconds of the node and of tar. For
-# each round prints "node ROUND", the same for the cold node, and the output of stop_node.
+# Runs the turns of "backup" or "restore". For each turn prints "turn ROUND" and the milliseconds and CPU milliseconds of the node, of tar and of restic.
+# For each round prints "node ROUND", the same for the cold node, and the output of stop_node.
 take_turns() {
-    local round turn warm_up cold ours theirs
+    local round turn warm_up cold ours theirs third=
     for ((round = 1; round <= rounds; round++)); do
         put_away "$work/ops"
         start_node stored
@@ -191,7 +203,8 @@ take_turns() {
                 ours=$("our_$1")
                 theirs=$("their_$1")
             fi
-            echo "turn $round $ours $theirs"
+            if [[ -n $restic ]]; then third=$("restic_$1"); fi
+            echo "turn $round $ours $theirs $third"
         done
         stop_node >"$work/memory"
         echo "node $round $cold $(cat "$work/memory")"
@@ -235,6 +248,7 @@ judge() {
             turn[count, "cpu"] = $4
             turn[count, "their cpu"] = $6
             turn[count, "cpu ratio"] = $4 / $6
+            if (NF > 6) { turn[count, "restic"] = $7; turn[count, "restic ratio"] = $3 / $7; turn[count, "restic cpu"] = $4 / $8 }
         }
         $1 == "node" {
             ratio[++rounds] = of("ratio", $2)
@@ -251,11 +265,12 @@ judge() {
                 what, o, t, bytes / mib / o * 1000, bytes / mib / t * 1000, m, ratio[1], ratio[rounds]
             printf "  of CPU %.2f (%.2f to %.2f), of time when cold %.2f (%.2f to %.2f)\n",
                 of("cpu ratio"), cpu[1], cpu[rounds], c, cold[1], cold[rounds]
+            if (of("restic")) printf "  ours : restic: %.0f ms : %.0f ms, ratio %.2f, of CPU %.2f\n", o, of("restic"), of("restic ratio"), of("restic cpu")
             printf "  peak heap %d MiB, peak RSS %d MiB, of which %d more than the idle node\n",
                 most(heap, rounds), most(peak, rounds), most(growth, rounds)
             print (m > 1) >verdict
         }' "$work/turns"
-    if [[ $mode != --smoke && $(cat "$work/verdict") == 1 ]]; then echo "  TOO SLOW (expected: <= 1)" && code=1; fi
+    if [[ $mode != --smoke && -n $has_goal && $(cat "$work/verdict") == 1 ]]; then echo "  TOO SLOW (expected: <= 1)" && code=1; fi
 }
 
 prepare() {
@@ -267,9 +282,9 @@ compare() {
     echo "$1: $files files, $((load_bytes / mib)) MiB, $shard_count shards"
     prepare
     take_turns backup >"$work/turns"
-    judge "backup, ours : tar and zstd"
+    judge "backup, ours : $peer"
     take_turns restore >"$work/turns"
-    judge "restore, ours : zstd and tar"
+    judge "restore, ours : $peer"
     rm -rf "$work/away"
 }
 
@@ -339,12 +354,14 @@ if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then fail "port $port is ta
 mvn -q -DskipTests -pl examples/benchmarks -am package
 class_path=$(printf '%s:' examples/benchmarks/target/benchmarks.jar examples/benchmarks/target/lib/*.jar)
 echo "$(grep -m 1 'model name' /proc/cpuinfo | sed 's/.*: //'), $(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg);" \
-    "$(java -version 2>&1 | sed -n 2p); $(df --output=fstype "$work" | tail -n 1); ${jvm[*]}"
+    "$("$java" -version 2>&1 | sed -n 2p); $(df --output=fstype "$work" | tail -n 1); ${jvm[*]}"
 case $mode in
     --all)
         large $((16 * mib))
+        encrypted $((16 * mib))
         small 20000
         ;;
+    --encrypted) encrypted $((16 * mib)) ;;
     --small) small 20000 ;;
     --huge) huge $((160 * mib)) ;;
     --probes) probes 20 $((16 * mib)) ;;
@@ -354,10 +371,11 @@ case $mode in
         WARM_UPS=1
         shards=2
         large $((64 * 1024))
+        encrypted $((64 * 1024))
         small 40
         huge $((256 * 1024))
         probes 1 $((64 * 1024))
         ;;
-    *) fail "$mode (expected: nothing, --small, --huge, --probes or --smoke)" ;;
+    *) fail "$mode (expected: nothing, --encrypted, --small, --huge, --probes or --smoke)" ;;
 esac
 exit $code

@@ -1,9 +1,13 @@
 package dev.outrigger.example.bench.backup;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.outrigger.backup.Backups;
+import dev.outrigger.backup.BackupsBuilder;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.secrets.SecretValue;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -21,7 +25,7 @@ public final class BackupNode {
     /**
      * The arguments are a port on loopback; {@code stored} for files in the directory {@code data}, or {@code synthetic} for generated
      * files; a directory for {@code backups}, {@code restored} and {@code ops}; and the number of files, the bytes per file, and the number
-     * of shards.
+     * of shards. To encrypt, a recipient and the file with its private key follow.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         List<String> words = List.of(arguments);
@@ -32,9 +36,15 @@ public final class BackupNode {
         Path restored = Files.createDirectories(directory.resolve("restored"));
         Path backupRoot = Files.createDirectories(directory.resolve("backups"));
         SingleTableStore tables = new SingleTableStore(snapshot, restored);
-        try (Backups backups = Backups.builder("load", "load", "1.0", tables, tables, directory.resolve("ops"))
-                        .root(backupRoot.toRealPath().toUri().toString())
-                        .open();
+        BackupsBuilder builder = Backups.builder("load", "load", "1.0", tables, tables, directory.resolve("ops"))
+                .root(backupRoot.toRealPath().toUri().toString());
+        if (words.size() > 6) {
+            SecretValue identity = SecretValue.of(Files.readString(Path.of(words.get(7))));
+            builder.signingKey("the key of a benchmark".getBytes(US_ASCII))
+                    .encryptTo(words.get(6))
+                    .decryptWith(() -> identity);
+        }
+        try (Backups backups = builder.open();
                 OpsSidecar sidecar = OpsSidecar.builder("load")
                         .listen("127.0.0.1", port)
                         .insecureWrites()

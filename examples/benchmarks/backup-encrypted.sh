@@ -1,0 +1,61 @@
+# The encrypted case of backup.sh, which reads this file: the node beside "tar | zstd | age" and restic.
+# shellcheck shell=bash disable=SC2154,SC2034 # backup.sh sets and reads the variables
+
+pack_encrypted() {
+    tar -C "$work/data" -c . | zstd -q -3 -T2 | age -r "$recipient" -o "$work/tar/b1.tar.zst.age"
+    sync "$work/tar/b1.tar.zst.age"
+}
+
+unpack_encrypted() {
+    age -d -i "$work/identity" "$work/tar/b1.tar.zst.age" | zstd -q -dc | tar -C "$work/untar" -x
+    sync -f "$work/untar"
+}
+
+in_restic() { RESTIC_PASSWORD=benchmark restic --quiet --no-cache --repo "$work/restic" "$@" >/dev/null; }
+
+restic_pack() { (cd "$work/data" && in_restic backup .); }
+
+restic_unpack() {
+    in_restic restore latest --target "$work/unrestic"
+    sync -f "$work/unrestic"
+}
+
+# Each backup goes into a new repository, since restic stores nothing that it has already.
+restic_backup() {
+    rm -rf "$work/restic" && cp -a "$work/empty-restic" "$work/restic"
+    settle
+    timed_command restic_pack
+}
+
+restic_restore() {
+    rm -rf "$work/unrestic"
+    settle
+    timed_command restic_unpack
+}
+
+# Compares a table of 64 files of $1 bytes. The functions of backup.sh see the local variables.
+encrypted() {
+    command -v age >/dev/null || fail "age: missing"
+    local warm_ups=${WARM_UPS:-3} pack=pack_encrypted unpack=unpack_encrypted peer="tar, zstd and age" restic='' has_goal=''
+    local count recipient keys
+    rm -rf "$work/identity" "$work/restic" "$work/empty-restic"
+    age-keygen -o "$work/identity" 2>/dev/null
+    recipient=$(age-keygen -y "$work/identity")
+    keys=("$recipient" "$work/identity")
+    if command -v restic >/dev/null; then
+        restic=yes
+        in_restic init
+        mv "$work/restic" "$work/empty-restic"
+    else
+        echo "restic is missing, and left out"
+    fi
+    # The cipher of JDK 17 is too slow for the goal.
+    if (($("$java" -XshowSettings:properties -version 2>&1 | sed -n 's/.*java.specification.version = //p') >= 25)); then has_goal=yes; fi
+    for count in $shards; do
+        describe_load 64 "$1" "$count"
+        compare "encrypted"
+        compgen -G "$work/backups/shard-*.tar.zst.age" >/dev/null || fail "the node has not encrypted its backup"
+        if [[ -n $restic ]]; then come_back "$work/unrestic"; fi
+    done
+    rm -rf "$work/restic" "$work/unrestic" "$work/backups"
+}
