@@ -5,6 +5,7 @@ import { identity, isNamedByNote, isOwn, may, path, properties, size, some } fro
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { follow, withDuration } from './job.js';
+import { isLocked, lock } from './keys.js';
 import { restore } from './restore.js';
 import { bytes } from './text.js';
 
@@ -13,12 +14,12 @@ import { bytes } from './text.js';
 /** @typedef {(backup: Backup, state: State) => void} Action */
 
 /**
- * Returns the buttons of a backup; none if the caller may only read.
+ * Returns the buttons of a backup; none if the caller may only read, and none that needs a key which this node lacks.
  *
  * @type {(backup: Backup, state: State) => Element[]}
  */
 export function actions(backup, state) {
-    const isReadable = backup.status !== 'corrupt';
+    const isReadable = backup.status !== 'corrupt' && !backup.key_missing;
     /** @type {(verb: string, act: Action, isPrimary?: boolean) => Element} */
     const button = (verb, act, isPrimary) =>
         h('button', { class: isPrimary && 'primary', 'aria-label': `${verb} ${backup.backup_id}`, onclick: () => act(backup, state) }, `${verb}…`);
@@ -47,14 +48,18 @@ const prove = (backup, state) => ask('Prove', backup, state,
 
 /** @type {Action} */
 const verify = (backup, state) => ask('Verify', backup, state,
-    withDuration(`This reads the whole backup, ${size(backup)}, and compares its hashes. Nothing is overwritten.`, 'verify'),
+    withDuration(`This reads the whole backup, ${size(backup)}, and compares its hashes. Nothing is overwritten.`
+        + (backup.key_missing ? ' This node cannot decrypt it, so the result does not show that it can be restored.' : ''), 'verify'),
     () => send('POST', path(backup, 'verify'), { location: backup.location }));
 
 /** @type {Action} */
 function remove(backup, state) {
     const tables = backup.tables.length > 0 ? `: ${some(backup.tables, 5)}` : '';
     const warning = isNamedByNote(backup, state.backups) ? ' The note names this backup as one to restore.' : '';
-    ask('Delete', backup, state, withDuration(`This deletes ${size(backup)} for ever${tables}.${warning}`, 'gc'), () => send('DELETE', path(backup)));
+    const effects = isLocked(backup)
+        ? `This deletes ${size(backup)} for all nodes${tables}. The bucket keeps its files as older versions, ${lock(backup)}.`
+        : `This deletes ${size(backup)} for ever${tables}.`;
+    ask('Delete', backup, state, withDuration(effects + warning, 'gc'), () => send('DELETE', path(backup)));
 }
 
 /** @param {import('./catalog.js').Catalog} catalog */

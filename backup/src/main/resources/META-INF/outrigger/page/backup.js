@@ -4,6 +4,7 @@ import { actions } from './actions.js';
 import { readAgain } from './api.js';
 import { advice, condition, identity, isSame, path, properties, provenAt } from './catalog.js';
 import { h } from './dom.js';
+import { encryption, isOnlyChecked, lock, missingKey, NOT_DECRYPTED, recipients } from './keys.js';
 import { note } from './summary.js';
 import { ago, bytes, count, dateTime } from './text.js';
 
@@ -16,8 +17,8 @@ import { ago, bytes, count, dateTime } from './text.js';
  * The answer of GET /backups/{id}.
  *
  * @typedef {object} Details
- * @property {{ timestamp: string, writer?: string, rule?: string | null, status: string, tables: Table[] }} manifest
- * @property {{ verified_at: string, status: string, findings: { file: string, state: string }[] } | null} verification
+ * @property {{ timestamp: string, writer?: string, rule?: string | null, status: string, recipients?: string[], tables: Table[] }} manifest
+ * @property {{ verified_at: string, status: string, depth?: string, findings: { file: string, state: string }[] } | null} verification
  * @property {string | null} retention
  * @property {{ node: string, since: string }[]} restores
  */
@@ -50,7 +51,8 @@ export function render(state, backup_id, location) {
     const mark = backup && advice(backup, catalog);
     return [
         h('section', { id: 'backup' },
-            h('h2', {}, `Backup ${backup_id} `, mark),
+            h('h2', {}, `Backup ${backup_id} `, mark, ' ', backup && encryption(backup)),
+            backup && missingKey([backup], 'this backup'),
             errors.backup && h('p', { class: 'word bad' }, backup?.error ?? errors.backup.message),
             backup && properties({ ...identity(backup, state), ...conditions(backup, Boolean(listed), details) }),
             h('p', { class: 'bar' }, backup && actions(backup, state), h('a', { href: '#/backups' }, 'All backups'))),
@@ -82,16 +84,21 @@ const fromManifest = (reference, { manifest, verification }) => ({
     size_bytes: sum(manifest.tables.map(storedBytes)),
     status: verification?.status === 'damaged' ? 'damaged' : manifest.status,
     verified_at: verification?.verified_at,
+    encrypted: Boolean(manifest.recipients?.length),
+    recipients: manifest.recipients,
 });
 
 /** @type {(backup: Backup, isListed: boolean, details?: Details) => Record<string, unknown>} */
 function conditions(backup, isListed, details) {
     const proven = provenAt(backup);
+    const isStored = details?.verification ? details.verification.depth === 'stored' : isOnlyChecked(backup);
     return {
         Size: backup.size_bytes != null && bytes(backup.size_bytes),
         State: condition(backup),
-        Verified: backup.verified_at ? dateTime(backup.verified_at) : 'never',
+        Verified: backup.verified_at ? dateTime(backup.verified_at) + (isStored ? `, without the key. ${NOT_DECRYPTED}` : '') : 'never',
         Proven: proven ? `${dateTime(proven)}, by a restore` : isListed && 'never', // Only the list tells.
+        Recipients: backup.encrypted && !backup.key_missing && recipients(backup.recipients ?? []),
+        Lock: lock(backup),
         Retention: details?.retention,
         'In use': details?.restores.map(({ node, since }) => `${node} began to restore it ${ago(since)}`).join('; '),
     };

@@ -6,6 +6,7 @@ import * as backup from './backup.js';
 import { advice, condition, isAfterLoss, link, may, provenAt, writer } from './catalog.js';
 import { h } from './dom.js';
 import * as job from './job.js';
+import { encryption, isOnlyChecked, lock, missingKey } from './keys.js';
 import { note } from './summary.js';
 import { ago, bytes, count, dateTime } from './text.js';
 
@@ -43,6 +44,7 @@ function render(state) {
         catalog.latest_failure && h('p', { id: 'latest-failure', class: 'note word bad' },
             `The backup of ${dateTime(catalog.latest_failure_at)} to ${catalog.latest_failure_location} ${catalog.latest_failure}`),
         failing.map(({ location, error }) => h('p', { class: 'note word bad' }, `${location}: ${error}`)),
+        catalog.backups.some(each => each.key_missing) && h('div', { class: 'note' }, missingKey(catalog.backups, 'the backups marked “no key here”')),
         may(state, 'POST', 'backup') && catalog.locations.length > 0 && h('p', { class: 'bar' },
             h('button', { class: !catalog.replacement && 'primary', onclick: () => create(catalog) }, 'Back up now…')),
         catalog.backups.length > 0 ? table(catalog.backups, state) : failing.length === 0 && h('p', { class: 'note' }, 'There is no backup yet.'),
@@ -71,15 +73,19 @@ function row(backup, state) {
     const proven = provenAt(backup);
     return h('tr', { 'data-backup': backup.backup_id, 'data-location': backup.location, class: isLate && 'late' },
         h('th', { scope: 'row' },
-            h('p', {}, link(backup), ' ', advice(backup, state.backups)),
+            h('p', {}, link(backup), ' ', advice(backup, state.backups), ' ', encryption(backup)),
             h('small', {}, writer(backup, state)),
-            h('small', {}, backup.location)),
+            h('small', {}, backup.location),
+            lock(backup) && h('small', {}, lock(backup))),
         h('td', { class: 'fit', 'data-label': 'made' },
             backup.timestamp ? h('time', { datetime: backup.timestamp, title: dateTime(backup.timestamp) }, ago(backup.timestamp)) : '–'),
         h('td', { class: 'tables', 'data-label': 'tables' }, tableNames(backup)),
         h('td', { class: 'fit', 'data-label': 'size' }, backup.size_bytes == null ? '–' : bytes(backup.size_bytes)),
         h('td', { class: 'fit' }, condition(backup),
-            backup.verified_at && backup.status !== 'damaged' && h('small', {}, `verified ${ago(backup.verified_at)}`)),
+            backup.verified_at && backup.status !== 'damaged' && [
+                h('small', {}, `${isOnlyChecked(backup) ? 'hashes checked' : 'verified'} ${ago(backup.verified_at)}`),
+                isOnlyChecked(backup) && h('small', {}, 'not decrypted'),
+            ]),
         h('td', { class: 'fit proven', 'data-label': 'proven' }, proven ? ago(proven) : 'never'),
         state.status?.may_write && h('td', { class: 'wide' }, h('div', { class: 'actions' }, actions(backup, state))));
 }

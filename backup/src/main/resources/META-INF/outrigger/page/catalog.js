@@ -22,6 +22,10 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @property {string | null} [verified_at]
  * @property {string | null} [proven_at]
  * @property {string | null} [proven_by]
+ * @property {boolean} [encrypted]
+ * @property {string[]} [recipients]
+ * @property {boolean} [key_missing]
+ * @property {string | null} [locked_until]
  * @property {string} [error]
  * @property {{ job_id: string | null }[]} [restores]
  * @typedef {Reference & Properties} Backup

@@ -3,6 +3,7 @@
 import { ADMIN, get, send } from './api.js';
 import { link, properties } from './catalog.js';
 import { h } from './dom.js';
+import { NOT_DECRYPTED } from './keys.js';
 import { ago, bytes, count, dateTime, duration } from './text.js';
 
 /** @typedef {import('./catalog.js').State} State */
@@ -24,7 +25,7 @@ import { ago, bytes, count, dateTime, duration } from './text.js';
  * @property {string} created_at
  * @property {string | null} finished_at
  * @property {Progress} progress
- * @property {{ backup_id?: string, location?: string, status?: string, proven_by?: string, tables?: any[] } | null} result
+ * @property {{ backup_id?: string, location?: string, status?: string, proven_by?: string, depth?: string, tables?: any[] } | null} result
  * @property {string} [backup_id]
  * @property {string} [location]
  * @property {boolean} [dry_run]
@@ -35,7 +36,9 @@ import { ago, bytes, count, dateTime, duration } from './text.js';
  */
 
 /** @type {Record<string, string>} */
-const TONES = { completed: 'good', failed: 'bad', canceled: 'warn', partial: 'warn', 'found damage': 'bad', 'only verified': 'warn' };
+const TONES = {
+    completed: 'good', failed: 'bad', canceled: 'warn', partial: 'warn', 'found damage': 'bad', 'only verified': 'warn', 'not decrypted': 'warn',
+};
 
 /** @type {Record<string, string>} */
 const NAMES = {
@@ -98,9 +101,10 @@ const subject = (job, { backups }) =>
  * @type {(job: Part & Partial<Job>) => Element}
  */
 function outcome({ state, result }) {
-    const { status, proven_by: proof, damaged } = /** @type {Record<string, any>} */ (result ?? {});
+    const { status, proven_by: proof, damaged, depth } = /** @type {Record<string, any>} */ (result ?? {});
     const text = (status === 'partial' && 'partial')
         || ((status === 'damaged' || damaged?.length > 0) && 'found damage')
+        || (depth === 'stored' && 'not decrypted')
         || (proof === 'reading' && 'only verified')
         || state;
     return h('span', { class: `word ${TONES[text] ?? 'unknown'}` }, text);
@@ -165,6 +169,7 @@ export function render(state) {
             Parts: job.parts && parts(job),
         }),
         !ended && progress(job.progress),
+        job.result?.depth === 'stored' && h('p', { class: 'next' }, NOT_DECRYPTED),
         job.type === 'restore' && job.state === 'completed'
             && h('p', { class: 'next' }, 'Back up again: the last backup of this node may lack the restored data.'),
         h('p', { class: 'bar' },

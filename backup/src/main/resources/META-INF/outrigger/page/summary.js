@@ -1,9 +1,10 @@
 // What the overview says about backups: the note of a node that may replace another one, and the last good and the last proven backup.
 
 import { ADMIN, readAgain, send } from './api.js';
-import { address, isBeforeRestore, isOwn, link, may, provenAt, size } from './catalog.js';
+import { address, isBeforeRestore, isOwn, isSame, link, may, provenAt, size } from './catalog.js';
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
+import { isOnlyChecked, missingKey } from './keys.js';
 import { ago, dateTime, until } from './text.js';
 
 /** @typedef {import('./catalog.js').Backup} Backup */
@@ -19,11 +20,13 @@ const ALL = '#/backups';
  */
 export function note(state) {
     const replacement = state.backups?.replacement;
+    const named = state.backups?.backups.filter(backup => replacement?.backups.some(each => isSame(each, backup))) ?? [];
     return replacement && h('section', { id: 'replacement', class: 'callout advice', 'aria-labelledby': 'replacement-title' },
         h('h2', { id: 'replacement-title' }, 'Note: this node is new, and there are older backups'),
         h('p', {}, replacement.message),
         h('ul', {}, replacement.backups.map(backup =>
             h('li', { class: 'next' }, link(backup), h('span', { class: 'soft' }, ` ${size(backup)}, of ${dateTime(backup.timestamp)}`)))),
+        missingKey(named, named.length > 1 ? named.filter(backup => backup.key_missing).map(backup => backup.backup_id).join(', ') : 'this backup'),
         may(state, 'DELETE', 'replacement') && h('p', {}, h('button', { class: 'link', onclick: dismiss }, 'Dismiss the note…')));
 }
 
@@ -59,7 +62,8 @@ const doubt = ({ locations, truncated, backups }) =>
     (locations.some(location => location.error) && 'Not known') || (truncated && `None of the newest ${backups.length}`);
 
 /** @type {(backup: Backup, catalog: Catalog) => string} */
-const made = (backup, catalog) => `made ${ago(backup.timestamp)}${isBeforeRestore(backup, catalog) ? ', before the last restore' : ''}`;
+const made = (backup, catalog) =>
+    `made ${ago(backup.timestamp)}${isBeforeRestore(backup, catalog) ? ', before the last restore' : ''}${backup.key_missing ? ', no key here' : ''}`;
 
 /** @type {(catalog: Catalog) => string[]} */
 function lastGood(catalog) {
@@ -72,7 +76,8 @@ function lastGood(catalog) {
     const own = good.find(backup => isOwn(backup, catalog));
     if (own) {
         const advice = isBeforeRestore(own, catalog) ? 'It may lack the restored data, so back up again. ' : '';
-        return [made(own, catalog), `${size(own)}. ${advice}${schedule}`, address(own)];
+        const key = own.key_missing ? `This node cannot restore or rehearse it without the private key of ${own.recipients?.join(' or ')}. ` : '';
+        return [made(own, catalog), `${size(own)}${own.encrypted ? ', encrypted' : ''}. ${key}${advice}${schedule}`, address(own)];
     }
     const other = good[0] ? `One of ${good[0].writer ? 'another' : 'an unknown'} writer was made ${ago(good[0].timestamp)}. ` : '';
     return [doubt(catalog) || (other ? 'None of this writer' : 'None'), other + schedule, ALL];
@@ -89,6 +94,11 @@ function lastProven(catalog) {
         return [made(proven, catalog), `A rehearsal restored it ${ago(provenAt(proven))}.`, address(proven)];
     }
     const verified = own.find(backup => backup.status === 'completed' && backup.verified_at);
-    const remark = verified ? `One was verified ${ago(verified.verified_at)}, but not restored.` : 'No rehearsal has restored one.';
-    return [doubt(catalog) || 'None', remark, ALL];
+    const remark = verified ? lastVerified(verified) : 'No rehearsal has restored one.';
+    return [doubt(catalog) || 'None', remark + (own[0]?.key_missing ? ' A rehearsal needs a private key.' : ''), ALL];
 }
+
+/** @type {(backup: Backup) => string} */
+const lastVerified = backup => (isOnlyChecked(backup)
+    ? `The hashes of one were checked ${ago(backup.verified_at)}, but it was not decrypted.`
+    : `One was verified ${ago(backup.verified_at)}, but not restored.`);

@@ -1,0 +1,42 @@
+// What protects a backup: its encryption, whether this node has the key, and the lock of the bucket.
+
+import { h } from './dom.js';
+import { dateTime } from './text.js';
+
+/** @typedef {import('./catalog.js').Backup} Backup */
+
+export const NOT_DECRYPTED = 'Only signature, lengths and hashes were checked. That does not show that the backup can be restored.';
+
+/**
+ * Tells whether the last verification has not decrypted a backup. The API counts every other verification as a proof by reading.
+ *
+ * @type {(backup: Backup) => boolean}
+ */
+export const isOnlyChecked = backup =>
+    Boolean(backup.encrypted && backup.verified_at) && backup.proven_by !== 'restore' && backup.proven_at !== backup.verified_at;
+
+/** @type {(backup: Backup) => Element | false} */
+export const encryption = ({ encrypted, key_missing }) =>
+    Boolean(encrypted) && h('span', { class: `mark ${key_missing ? 'warn' : 'unknown'}` }, key_missing ? 'encrypted, no key here' : 'encrypted');
+
+/** @type {(names: string[]) => Element[]} */
+export const recipients = names => names.map(name => h('p', {}, h('code', {}, name)));
+
+/**
+ * Says what this node cannot do with some backups, and whose key it needs. Nothing if it lacks no key.
+ *
+ * @type {(backups: Backup[], subject: string) => Element | false}
+ */
+export function missingKey(backups, subject) {
+    const names = [...new Set(backups.flatMap(backup => (backup.key_missing && backup.recipients) || []))];
+    return names.length > 0 && h('div', { class: 'missing-key callout warn' },
+        h('p', {}, `This node cannot restore or rehearse ${subject}. A backup needs the private key of one of its recipients:`),
+        recipients(names));
+}
+
+/** @type {(backup: Backup) => boolean} */
+export const isLocked = backup => Date.parse(backup.locked_until ?? '') > Date.now();
+
+/** @type {(backup: Backup) => string | false} */
+export const lock = backup =>
+    backup.locked_until != null && `${isLocked(backup) ? 'locked until' : 'no longer locked, since'} ${dateTime(backup.locked_until)}`;
