@@ -1,15 +1,18 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.encryption.Identities;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -30,6 +33,10 @@ public final class BackupTool {
 
     static final String NAME = "outrigger-backup-tool";
 
+    // Filled by methods. In a field, the values behind the command would replace those before it.
+    private final Set<String> keyFiles = new LinkedHashSet<>();
+    private final Set<String> identityFiles = new LinkedHashSet<>();
+
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Prints one JSON object, also for an error.")
     private boolean json;
 
@@ -37,8 +44,20 @@ public final class BackupTool {
             names = KeyFile.OPTION,
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Checks signatures with the key in this file. Each byte counts, also a line end.")
-    private @Nullable String keyFile;
+            description = "Checks signatures with the key in this file. Each byte counts, also a line end."
+                    + " Repeat it for earlier keys.")
+    void addKeyFiles(List<String> files) {
+        keyFiles.addAll(files);
+    }
+
+    @Option(
+            names = IdentityFiles.OPTION,
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Decrypts with the private keys in this file, as age-keygen writes it. May be repeated.")
+    void addIdentityFiles(List<String> files) {
+        identityFiles.addAll(files);
+    }
 
     @Option(
             names = "--s3-endpoint",
@@ -87,10 +106,11 @@ public final class BackupTool {
         Optional<ToolException> failure = Optional.empty();
         Optional<CommandLine> command = Optional.empty();
         try {
+            IdentityFiles.refuseKeysAmong(invocation.arguments());
             command = Optional.of(tool.parse(invocation.arguments()));
-        } catch (ParameterException e) {
+        } catch (ParameterException | ToolException e) {
             tool.json = invocation.arguments().contains("--json");
-            failure = Optional.of(wrongUse(e));
+            failure = Optional.of(e instanceof ParameterException wrong ? wrongUse(wrong) : ToolException.of(e));
         }
         Output output = new Output(invocation.out(), tool.json && !tool.help && !tool.version);
         try {
@@ -148,12 +168,12 @@ public final class BackupTool {
         } else if (!help && line.getCommand() instanceof LocationCommand command) {
             TypedPaths paths = new TypedPaths(invocation);
             Location location = paths.location(command.location());
-            Optional<KeyFile> key =
-                    Optional.ofNullable(keyFile).map(file -> KeyFile.read(paths.path(KeyFile.OPTION, file)));
+            List<KeyFile> keys = KeyFile.read(List.copyOf(keyFiles), paths);
+            Identities identities = IdentityFiles.read(List.copyOf(identityFiles), paths);
             output.fields(fields -> fields.field("location", location.toString()));
             try (ReadOnlyStores stores = new ReadOnlyStores(
                     Optional.ofNullable(endpoint), Optional.ofNullable(region), invocation.variables())) {
-                OpenLocation at = new OpenLocation(stores, location, key, output);
+                OpenLocation at = new OpenLocation(stores, location, keys, identities, output);
                 at.requireExists();
                 command.run(at, output, invocation);
             }

@@ -58,6 +58,7 @@ final class ExtractCommand extends LocationCommand {
 
     private void extract(OpenLocation at, Output output, Invocation invocation, Path directory) throws IOException {
         Manifest backup = at.backup(id);
+        at.requireIdentity(backup);
         List<BackupPart> parts = selection.parts(backup, output);
         output.fields(
                 json -> json.field("backup_id", backup.id().clientId()).field("directory", TypedPaths.show(directory)));

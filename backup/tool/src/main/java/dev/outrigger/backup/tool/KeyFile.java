@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -28,20 +30,37 @@ final class KeyFile {
         this.key = SigningKey.of(secret);
     }
 
-    static KeyFile read(Path file) {
+    static List<KeyFile> read(List<String> files, TypedPaths paths) {
+        List<KeyFile> keys = new ArrayList<>();
+        for (String file : files) {
+            String name = name(OPTION, keys.size(), files.size());
+            try {
+                keys.add(new KeyFile(bytes(name, paths.path(name, file))));
+            } catch (IllegalArgumentException e) {
+                throw new ToolException(ExitCode.USAGE, name + ": " + e.getMessage());
+            }
+        }
+        return keys;
+    }
+
+    /** Returns how a message names one use of an option. */
+    static String name(String option, int index, int count) {
+        return count == 1 ? option : option + " (" + (index + 1) + " of " + count + ")";
+    }
+
+    /** Reads a file with keys of any kind. */
+    static byte[] bytes(String option, Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] secret = in.readNBytes(MAX_BYTES + 1);
             if (secret.length > MAX_BYTES) {
                 throw new ToolException(
-                        ExitCode.USAGE, OPTION + ": too long (expected: a file that contains only the key)");
+                        ExitCode.USAGE, option + ": too long (expected: a file that contains only the key)");
             }
-            return new KeyFile(secret);
+            return secret;
         } catch (IOException e) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    OPTION + ": " + ToolException.reason(e) + " (expected: a file that contains the key)");
-        } catch (IllegalArgumentException e) {
-            throw new ToolException(ExitCode.USAGE, OPTION + ": " + e.getMessage());
+                    option + ": " + ToolException.reason(e) + " (expected: a file that contains the key)");
         }
     }
 

@@ -24,6 +24,8 @@ import picocli.CommandLine.Option;
 final class ListCommand extends LocationCommand {
 
     private static final int MAX_TABLES = 3;
+    private static final int MAX_RECIPIENTS = 2;
+    private static final int RECIPIENT_CHARACTERS = 10;
     private static final String NOT_CHECKED = "not_checked";
     private static final String INVALID = "invalid";
 
@@ -132,7 +134,7 @@ final class ListCommand extends LocationCommand {
                         .count()
                 > 1;
         List<List<String>> table = new ArrayList<>();
-        table.add(new ArrayList<>(List.of("ID", "TIME", "WRITER", "PRODUCT", "TABLES", "SIZE", "STATE")));
+        table.add(new ArrayList<>(List.of("ID", "TIME", "WRITER", "PRODUCT", "TABLES", "SIZE", "ENCRYPTED TO", "STATE")));
         for (Row row : rows) {
             BackupEntry backup = row.backup();
             table.add(new ArrayList<>(List.of(
@@ -144,13 +146,33 @@ final class ListCommand extends LocationCommand {
                     backup.sizeBytes().isPresent()
                             ? Wording.size(backup.sizeBytes().getAsLong())
                             : Wording.NONE,
+                    shortRecipients(backup),
                     row.state())));
         }
-        if (!severalProducts) {
-            int product = table.get(0).indexOf("PRODUCT");
-            table.forEach(cells -> cells.remove(product));
-        }
+        List<String> recipients = rows.stream()
+                .flatMap(row -> row.backup().recipients().keys().stream())
+                .distinct()
+                .toList();
+        keepColumn(table, "PRODUCT", severalProducts);
+        keepColumn(table, "ENCRYPTED TO", !recipients.isEmpty());
         output.table(table);
+        if (!recipients.isEmpty()) {
+            output.note("The recipients in full: " + Wording.names(recipients, Wording.MAX_NAMES) + ".");
+        }
+    }
+
+    private static String shortRecipients(BackupEntry backup) {
+        List<String> beginnings = backup.recipients().keys().stream()
+                .map(key -> key.substring(0, RECIPIENT_CHARACTERS) + "...")
+                .toList();
+        return beginnings.isEmpty() ? Wording.NONE : Wording.names(beginnings, MAX_RECIPIENTS);
+    }
+
+    private static void keepColumn(List<List<String>> table, String heading, boolean isNeeded) {
+        int column = table.get(0).indexOf(heading);
+        if (!isNeeded) {
+            table.forEach(cells -> cells.remove(column));
+        }
     }
 
     private void noteOthers(Output output, List<BackupEntry> all, List<Row> rows) {

@@ -1,6 +1,8 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.encryption.Encryption;
+import dev.outrigger.backup.internal.encryption.Identities;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
@@ -16,21 +18,24 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The location that a command reads, with the key if there is one. Finds a backup, or says why it cannot be read. Used by one thread. */
+/** The location that a command reads, with the keys if there are any. Finds a backup, or says why it cannot be read. Used by one thread. */
 final class OpenLocation {
 
     private final ReadOnlyStores stores;
     private final Location location;
-    private final Optional<KeyFile> key;
+    private final List<KeyFile> keys;
+    private final Identities identities;
     private final Output output;
 
-    OpenLocation(ReadOnlyStores stores, Location location, Optional<KeyFile> key, Output output) {
+    OpenLocation(ReadOnlyStores stores, Location location, List<KeyFile> keys, Identities identities, Output output) {
         this.stores = stores;
         this.location = location;
-        this.key = key;
+        this.keys = keys;
+        this.identities = identities;
         this.output = output;
     }
 
@@ -63,12 +68,34 @@ final class OpenLocation {
     }
 
     boolean hasKey() {
-        return key.isPresent();
+        return !keys.isEmpty();
     }
 
-    /** Returns the repository, which accepts only what the key has signed if there is one. */
+    boolean hasIdentities() {
+        return !identities.recipients().isEmpty();
+    }
+
+    /** Tells whether a backup is in clear, or can be decrypted. */
+    boolean canRead(Manifest backup) {
+        return identities.canRead(backup.recipients());
+    }
+
+    void requireIdentity(Manifest backup) {
+        if (!canRead(backup)) {
+            String given = hasIdentities()
+                    ? "only the private key of " + String.join(" and ", identities.recipients())
+                    : "not given";
+            throw new ToolException(
+                    ExitCode.KEY_MISSING,
+                    "backup " + backup.id().clientId() + " is encrypted. " + IdentityFiles.OPTION + ": " + given
+                            + " (expected: a file with " + Wording.privateKey(backup.recipients()) + ")");
+        }
+    }
+
+    /** Returns the repository, which accepts only what one of the keys has signed if there are any. */
     BackupRepository repository() throws IOException {
-        return repository(key.map(file -> ManifestSigner.with(file.key())).orElse(ManifestSigner.NONE));
+        List<SigningKey> accepted = keys.stream().map(KeyFile::key).toList();
+        return hasKey() ? repository(ManifestSigner.with(accepted.get(0)).accepting(accepted)) : withoutKey();
     }
 
     /** Returns a repository that checks no signature. */
@@ -77,7 +104,7 @@ final class OpenLocation {
     }
 
     private BackupRepository repository(ManifestSigner signer) throws IOException {
-        return new BackupRepository(location, stores.open(location), signer, Encryption.NONE);
+        return new BackupRepository(location, stores.open(location), signer, Encryption.of(Recipients.NONE, identities));
     }
 
     /**
@@ -166,21 +193,23 @@ final class OpenLocation {
     }
 
     private String remedyForKey(BackupId id) throws IOException {
-        for (Map.Entry<String, SigningKey> other :
-                key.orElseThrow().withOtherLineEnds().entrySet()) {
-            try {
-                if (repository(ManifestSigner.with(other.getValue()))
-                        .manifests()
-                        .read(id)
-                        .isPresent()) {
-                    return "It fits the key " + other.getKey()
+        for (int i = 0; i < keys.size(); i++) {
+            for (Map.Entry<String, SigningKey> other : keys.get(i).withOtherLineEnds().entrySet()) {
+                if (hasSigned(other.getValue(), id)) {
+                    return "It fits " + KeyFile.name("the key", i, keys.size()) + " " + other.getKey()
                             + ". Correct the file: each byte counts, also for a node";
                 }
-            } catch (BadManifestException e) {
-                // It is not this one either.
             }
         }
         return "It was signed with another key, or its manifest was changed. Without " + KeyFile.OPTION
                 + " the tool reads it, and checks only that the files fit the manifest";
+    }
+
+    private boolean hasSigned(SigningKey key, BackupId id) throws IOException {
+        try {
+            return repository(ManifestSigner.with(key)).manifests().read(id).isPresent();
+        } catch (BadManifestException e) {
+            return false;
+        }
     }
 }

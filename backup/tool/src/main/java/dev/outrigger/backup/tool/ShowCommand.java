@@ -40,6 +40,7 @@ final class ShowCommand extends LocationCommand {
         showRecord(output, at.repository().verifications().last(backup.id()));
         showShards(output, shards);
         if (files) {
+            at.requireIdentity(backup);
             showFiles(output, new Reading(at, backup, shards));
         } else {
             output.note(
@@ -52,7 +53,7 @@ final class ShowCommand extends LocationCommand {
             Wording.write(json, entry, entry.status().label());
             json.field("product_version", backup.product().version()).field("raw_bytes", backup.rawBytes());
         });
-        output.table(List.of(
+        List<List<String>> rows = new ArrayList<>(List.of(
                 List.of("Backup", backup.id().clientId()),
                 List.of("Location", entry.location()),
                 List.of("Time", Wording.time(backup.timestamp())),
@@ -63,6 +64,8 @@ final class ShowCommand extends LocationCommand {
                 List.of("Tables", Wording.names(entry.tables(), Integer.MAX_VALUE)),
                 List.of("Size", Wording.size(backup.sizeBytes()) + ", uncompressed " + Wording.size(backup.rawBytes())),
                 List.of("State", Wording.state(entry))));
+        backup.recipients().keys().forEach(recipient -> rows.add(List.of("Encrypted to", recipient)));
+        output.table(rows);
     }
 
     private static void showRecord(Output output, Optional<VerificationRecord> last) {

@@ -20,21 +20,32 @@ final class VerifyCommand extends LocationCommand {
     @Override
     void run(OpenLocation at, Output output, Invocation invocation) throws IOException {
         Manifest backup = at.backup(id);
+        if (at.hasIdentities()) {
+            at.requireIdentity(backup); // Whoever gives a key expects the whole verification.
+        }
+        boolean unpacks = at.canRead(backup);
         List<BackupPart> parts = new Selection().parts(backup, output);
         boolean recordedAsDamaged = BackupCatalog.entry(at.repository(), backup).status() == EntryStatus.DAMAGED;
         output.fields(json -> json.field("backup_id", backup.id().clientId())
+                .field("depth", unpacks ? "content" : "stored")
                 .field("files", parts.size())
                 .field("size_bytes", backup.sizeBytes()));
 
         Reading reading = new Reading(at, backup, parts);
         reading.inParallel(PartReceiver.NONE, invocation);
+        if (!unpacks) {
+            output.note("Nothing was decrypted, so this does not show that the backup can be restored. For that, give "
+                    + IdentityFiles.OPTION + " with " + Wording.privateKey(backup.recipients()) + ".");
+        }
         output.note("The result is not stored, so no node and no list shows it.");
         reading.requireIntact(output);
 
-        output.line("Backup " + backup.id().clientId() + " is intact: "
+        output.line("Backup " + backup.id().clientId() + (unpacks ? " is intact: " : " is stored as it was written: ")
                 + Wording.count(backup.completedTables().size(), "table")
                 + ", " + Wording.count(backup.shardCount(), "shard") + ", " + Wording.size(backup.sizeBytes())
-                + ". Every byte was read, and all lengths and checksums are right.");
+                + (unpacks
+                        ? ". Every byte was read, and all lengths and checksums are right."
+                        : ". Only the lengths and hashes of the encrypted files were checked."));
         if (recordedAsDamaged) {
             output.note("A node has found it damaged earlier. It is listed so until a node verifies it again.");
         }

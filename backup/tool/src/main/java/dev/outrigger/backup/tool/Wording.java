@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.EntryStatus;
+import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
@@ -55,6 +56,10 @@ final class Wording {
                 : first + (names.size() > most ? " and " + (names.size() - most) + " more" : "");
     }
 
+    static String privateKey(Recipients recipients) {
+        return "the private key of " + String.join(" or ", recipients.keys());
+    }
+
     static Optional<String> writer(BackupEntry backup) {
         return backup.origin().map(origin -> origin.writer().value());
     }
@@ -69,7 +74,8 @@ final class Wording {
         return status + ", "
                 + backup.provenAt()
                         .map(time -> "proven " + time(time))
-                        .or(() -> backup.verifiedAt().map(time -> "verified " + time(time)))
+                        .or(() -> backup.checks().readAt().map(time -> "verified " + time(time)))
+                        .or(() -> backup.verifiedAt().map(time -> "hashes checked " + time(time)))
                         .orElse("not verified");
     }
 
@@ -85,6 +91,8 @@ final class Wording {
                         "size_bytes",
                         backup.sizeBytes().isPresent() ? backup.sizeBytes().getAsLong() : null)
                 .field("status", status)
+                .field("encrypted", backup.recipients().encrypt())
+                .strings("recipients", backup.recipients().keys())
                 .field("verified_at", backup.verifiedAt().orElse(null))
                 .field("proven_by_restore_at", backup.provenAt().orElse(null));
     }

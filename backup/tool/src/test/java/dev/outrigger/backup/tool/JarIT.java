@@ -3,6 +3,8 @@ package dev.outrigger.backup.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.testing.AgeKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -55,12 +57,24 @@ class JarIT extends ToolTestBase {
     }
 
     @Test
+    void theJarDecrypts() throws Exception {
+        backups.recipients = Recipients.parse(AgeKey.FIRST.recipient());
+        backups.small("b1");
+        AgeKey.FIRST.writeTo(home.resolve("key"));
+
+        Run.of(Run.java(home, "-jar", JAR, "extract", "backups", "b1", "--to", "out", "--identity-file", "key"))
+                .succeeded();
+
+        assertThat(home.resolve("out/users/0/a.txt")).hasContent("users 0");
+    }
+
+    @Test
     void theJarKeepsTheNoticesAndServicesOfItsLibraries() throws IOException {
         try (JarFile jar = new JarFile(JAR)) {
             assertThat(text(jar, "NOTICE")).contains("Jackson", "HttpClient");
             assertThat(text(jar, "NOTICE.txt")).contains("Commons Compress", "AWS SDK");
             assertThat(text(jar, "LICENSE.txt")).contains("Apache License", "QOS.ch");
-            assertThat(text(jar, "THIRD-PARTY.txt")).contains("zstd-jni");
+            assertThat(text(jar, "THIRD-PARTY.txt")).contains("zstd-jni", "jagged");
             assertThat(text(jar, "services/software.amazon.awssdk.http.SdkHttpService"))
                     .contains("apache5");
         }

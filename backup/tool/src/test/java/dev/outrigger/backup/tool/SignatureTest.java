@@ -46,6 +46,24 @@ class SignatureTest extends ToolTestBase {
         assertThat(list.each("backups", "status")).containsOnly("completed");
     }
 
+    @Test
+    void eachOfSeveralKeysIsAccepted() throws Exception {
+        backups.signWith("the key of last year");
+        backups.small("old");
+        backups.signWith(TestBackups.KEY);
+        backups.small("new");
+        Files.writeString(home.resolve("key"), TestBackups.KEY);
+        Files.writeString(home.resolve("earlier"), "the key of last year");
+        String both = WITH_KEY + " --signing-key-file earlier";
+
+        assertThat(run("list backups --json" + both).each("backups", "signature"))
+                .containsExactly("valid", "valid");
+        run("verify backups old" + both).succeeded();
+        run("--signing-key-file earlier verify backups old" + WITH_KEY).succeeded();
+        Files.writeString(home.resolve("earlier"), "the key of last year\n");
+        run("verify backups old" + both).failed(ExitCode.SIGNATURE, "(2 of 2) without the line end");
+    }
+
     @ParameterizedTest
     @CsvSource({"'', LF, without the line end", "'', CRLF, without the line end", "LF, '', with LF", "LF, CRLF, with LF"
     })

@@ -59,6 +59,7 @@ final class TestBackups {
     final Path directory;
 
     ManifestSigner signer = ManifestSigner.NONE;
+    Recipients recipients = Recipients.NONE;
     String writer = "node-1";
     String product = "notes";
 
@@ -92,7 +93,7 @@ final class TestBackups {
     }
 
     ManifestTable table(String id, String name, List<List<ShardFile>> shards) throws Exception {
-        BackupNames names = new BackupNames(new BackupId(id));
+        BackupNames names = new BackupNames(new BackupId(id), recipients);
         TableName table = new TableName(name);
         List<ShardDescription> described = new ArrayList<>();
         List<ManifestShard> written = new ArrayList<>();
@@ -101,17 +102,17 @@ final class TestBackups {
             ObjectName archive = names.shard(table, shard.id());
             try (OutputStream out = Files.newOutputStream(directory.resolve(archive.value()))) {
                 ArchiveSummary summary = new ShardArchiveWriter(
-                                new Compression(1, 0), Recipients.NONE, TransferControl.NONE)
+                                new Compression(1, 0), recipients, TransferControl.NONE)
                         .write(out, new ArchiveHeader(product, "1.0", time, writer, table, shard), files);
-                written.add(ManifestShard.of(shard, archive, summary, Recipients.NONE, writer));
+                written.add(ManifestShard.of(shard, archive, summary, recipients, writer));
             }
             described.add(shard);
         }
-        byte[] metadata = new TableMetadata(table, TableDescription.NONE, described).encode();
+        byte[] metadata = recipients.encrypted(new TableMetadata(table, TableDescription.NONE, described).encode());
         Files.write(directory.resolve(names.metadata(table).value()), metadata);
         return ManifestTable.completed(
                 table,
-                new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata), Recipients.NONE),
+                new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata), recipients),
                 written);
     }
 
