@@ -21,7 +21,8 @@ final class IdentityFiles {
     static void refuseKeysAmong(List<String> arguments) {
         if (arguments.stream().anyMatch(PRIVATE_KEY.asPredicate())) {
             throw new ToolException(
-                    ExitCode.USAGE, "an argument is a private key (expected: " + OPTION + " with the name of its file)");
+                    ExitCode.USAGE,
+                    "an argument is a private key (expected: " + OPTION + " with the name of its file)");
         }
     }
 

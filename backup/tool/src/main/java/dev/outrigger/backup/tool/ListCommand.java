@@ -134,7 +134,8 @@ final class ListCommand extends LocationCommand {
                         .count()
                 > 1;
         List<List<String>> table = new ArrayList<>();
-        table.add(new ArrayList<>(List.of("ID", "TIME", "WRITER", "PRODUCT", "TABLES", "SIZE", "ENCRYPTED TO", "STATE")));
+        table.add(
+                new ArrayList<>(List.of("ID", "TIME", "WRITER", "PRODUCT", "TABLES", "SIZE", "ENCRYPTED TO", "STATE")));
         for (Row row : rows) {
             BackupEntry backup = row.backup();
             table.add(new ArrayList<>(List.of(

@@ -104,7 +104,8 @@ final class OpenLocation {
     }
 
     private BackupRepository repository(ManifestSigner signer) throws IOException {
-        return new BackupRepository(location, stores.open(location), signer, Encryption.of(Recipients.NONE, identities));
+        return new BackupRepository(
+                location, stores.open(location), signer, Encryption.of(Recipients.NONE, identities));
     }
 
     /**
@@ -194,7 +195,8 @@ final class OpenLocation {
 
     private String remedyForKey(BackupId id) throws IOException {
         for (int i = 0; i < keys.size(); i++) {
-            for (Map.Entry<String, SigningKey> other : keys.get(i).withOtherLineEnds().entrySet()) {
+            for (Map.Entry<String, SigningKey> other :
+                    keys.get(i).withOtherLineEnds().entrySet()) {
                 if (hasSigned(other.getValue(), id)) {
                     return "It fits " + KeyFile.name("the key", i, keys.size()) + " " + other.getKey()
                             + ". Correct the file: each byte counts, also for a node";

@@ -101,8 +101,7 @@ final class TestBackups {
             ShardDescription shard = ShardDescription.of(written.size()).withName("part-" + written.size());
             ObjectName archive = names.shard(table, shard.id());
             try (OutputStream out = Files.newOutputStream(directory.resolve(archive.value()))) {
-                ArchiveSummary summary = new ShardArchiveWriter(
-                                new Compression(1, 0), recipients, TransferControl.NONE)
+                ArchiveSummary summary = new ShardArchiveWriter(new Compression(1, 0), recipients, TransferControl.NONE)
                         .write(out, new ArchiveHeader(product, "1.0", time, writer, table, shard), files);
                 written.add(ManifestShard.of(shard, archive, summary, recipients, writer));
             }
