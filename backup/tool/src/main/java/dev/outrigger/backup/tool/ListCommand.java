@@ -134,8 +134,8 @@ final class ListCommand extends LocationCommand {
                         .count()
                 > 1;
         List<List<String>> table = new ArrayList<>();
-        table.add(
-                new ArrayList<>(List.of("ID", "TIME", "WRITER", "PRODUCT", "TABLES", "SIZE", "ENCRYPTED TO", "STATE")));
+        table.add(new ArrayList<>(
+                List.of("ID", "TIME", "WRITER", "PRODUCT", "TABLES", "SIZE", "ENCRYPTED TO", "LOCKED UNTIL", "STATE")));
         for (Row row : rows) {
             BackupEntry backup = row.backup();
             table.add(new ArrayList<>(List.of(
@@ -148,6 +148,7 @@ final class ListCommand extends LocationCommand {
                             ? Wording.size(backup.sizeBytes().getAsLong())
                             : Wording.NONE,
                     shortRecipients(backup),
+                    backup.lockedUntil().map(Wording::lock).orElse(Wording.NONE),
                     row.state())));
         }
         List<String> recipients = rows.stream()
@@ -156,6 +157,10 @@ final class ListCommand extends LocationCommand {
                 .toList();
         keepColumn(table, "PRODUCT", severalProducts);
         keepColumn(table, "ENCRYPTED TO", !recipients.isEmpty());
+        keepColumn(
+                table,
+                "LOCKED UNTIL",
+                rows.stream().anyMatch(row -> row.backup().lockedUntil().isPresent()));
         output.table(table);
         if (!recipients.isEmpty()) {
             output.note("The recipients in full: " + Wording.names(recipients, Wording.MAX_NAMES) + ".");

@@ -64,6 +64,7 @@ final class ShowCommand extends LocationCommand {
                 List.of("Tables", Wording.names(entry.tables(), Integer.MAX_VALUE)),
                 List.of("Size", Wording.size(backup.sizeBytes()) + ", uncompressed " + Wording.size(backup.rawBytes())),
                 List.of("State", Wording.state(entry))));
+        entry.lockedUntil().ifPresent(until -> rows.add(List.of("Locked until", Wording.lock(until))));
         backup.recipients().keys().forEach(recipient -> rows.add(List.of("Encrypted to", recipient)));
         output.table(rows);
     }

@@ -56,6 +56,10 @@ final class Wording {
                 : first + (names.size() > most ? " and " + (names.size() - most) + " more" : "");
     }
 
+    static String lock(Instant until) {
+        return time(until) + (until.isAfter(Instant.now()) ? "" : " (ended)");
+    }
+
     static String privateKey(Recipients recipients) {
         return "the private key of " + String.join(" or ", recipients.keys());
     }
@@ -93,6 +97,7 @@ final class Wording {
                 .field("status", status)
                 .field("encrypted", backup.recipients().encrypt())
                 .strings("recipients", backup.recipients().keys())
+                .field("locked_until", backup.lockedUntil().orElse(null))
                 .field("verified_at", backup.verifiedAt().orElse(null))
                 .field("proven_by_restore_at", backup.provenAt().orElse(null));
     }

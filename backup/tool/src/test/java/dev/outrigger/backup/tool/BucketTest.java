@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,23 @@ class BucketTest extends ToolTestBase {
                 Map.of("AWS_ENDPOINT_URL", bucket.endpoint(), "AWS_REGION", "eu-west-3"),
                 false,
                 line.split(" +"));
+    }
+
+    @Test
+    void listAndShowTellUntilWhenABackupIsLocked() throws Exception {
+        assertThat(s3("list" + AT).out()).doesNotContain("LOCKED");
+        prod.location = "s3://backups/prod";
+        prod.lockedUntil = Optional.of(Instant.parse("2001-01-01T00:00:00Z"));
+        prod.small("old");
+        prod.lockedUntil = Optional.of(Instant.parse("2999-01-01T00:00:00Z"));
+        prod.small("new");
+        bucket.lockedUntil = prod.lockedUntil;
+
+        assertThat(s3("list" + AT).succeeded().out())
+                .contains("LOCKED UNTIL", "2999-01-01T00:00:00Z  ", "2001-01-01T00:00:00Z (ended)");
+        assertThat(s3("show" + AT + "new").out()).contains("Locked until  2999-01-01T00:00:00Z\n");
+        assertThat(s3("show" + AT + "new --json").json().string("locked_until")).startsWith("2999-01-01T");
+        assertThat(run("show backups/prod new").out()).as("a copy").doesNotContain("Locked");
     }
 
     @Test

@@ -9,8 +9,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,6 +25,9 @@ final class FakeBucket implements AutoCloseable {
 
     /** The codes of the errors with which it refuses to return objects, by their keys. */
     final Map<String, String> refusals = new ConcurrentHashMap<>();
+
+    /** Until when all objects are locked. */
+    volatile Optional<Instant> lockedUntil = Optional.empty();
 
     /** Runs before an object is returned. */
     volatile Hook beforeGet = key -> {};
@@ -66,6 +71,10 @@ final class FakeBucket implements AutoCloseable {
                 if ("InvalidObjectState".equals(refusals.get(key))) {
                     exchange.getResponseHeaders().set("x-amz-storage-class", "GLACIER");
                 }
+                lockedUntil.ifPresent(until -> {
+                    exchange.getResponseHeaders().set("x-amz-object-lock-mode", "COMPLIANCE");
+                    exchange.getResponseHeaders().set("x-amz-object-lock-retain-until-date", until.toString());
+                });
                 exchange.sendResponseHeaders(200, -1);
             } else if (refusals.containsKey(key)) {
                 send(exchange, 403, "<Error><Code>" + refusals.get(key) + "</Code></Error>");

@@ -61,6 +61,8 @@ final class TestBackups {
     ManifestSigner signer = ManifestSigner.NONE;
     Recipients recipients = Recipients.NONE;
     String writer = "node-1";
+    String location = "file:///var/backups";
+    Optional<Instant> lockedUntil = Optional.empty();
     String product = "notes";
 
     private Instant time = Instant.parse("2026-01-01T00:00:00Z");
@@ -127,9 +129,9 @@ final class TestBackups {
                         ? ManifestStatus.PARTIAL
                         : ManifestStatus.COMPLETED,
                 new StoreCapabilities(true, false),
-                "file:///var/backups",
+                location,
                 List.of(tables),
-                Optional.empty()));
+                lockedUntil));
     }
 
     Manifest write(Manifest manifest) throws IOException {
