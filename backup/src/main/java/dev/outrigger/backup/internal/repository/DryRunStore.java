@@ -2,16 +2,13 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
-import java.util.Collection;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,7 +17,7 @@ import java.util.Set;
  * file that both a manifest and a lock name is counted once. It remembers no more, since memory must not grow with the number of files. Safe
  * for use by many threads.
  */
-final class DryRunStore implements ObjectStore {
+final class DryRunStore extends ReadingStore {
 
     private static final int MAX_REMEMBERED = 20_000;
 
@@ -28,6 +25,7 @@ final class DryRunStore implements ObjectStore {
     private final Set<ObjectName> deleted = new LinkedHashSet<>(); // guarded by this; oldest first
 
     DryRunStore(ObjectStore store) {
+        super(store);
         this.store = store;
     }
 
@@ -69,29 +67,13 @@ final class DryRunStore implements ObjectStore {
     }
 
     @Override
-    public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
-        return store.modifiedAt(name);
+    public Optional<ObjectStatus> status(ObjectName name) throws IOException {
+        return isDeleted(name) ? Optional.empty() : store.status(name);
     }
 
     @Override
-    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
-        return store.list(prefix, after, limit);
-    }
-
-    /** A directory is read once for all pages. */
-    @Override
-    public void forEach(String prefix, Visitor visitor) throws IOException {
-        store.forEach(prefix, visitor);
-    }
-
-    @Override
-    public void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
-        store.forEach(prefixes, visitor);
-    }
-
-    @Override
-    public Set<ObjectName> unfinished() throws IOException {
-        return store.unfinished();
+    public Optional<Protection> protection(ObjectName name) throws IOException {
+        return isDeleted(name) ? Optional.empty() : store.protection(name);
     }
 
     @Override
@@ -102,15 +84,5 @@ final class DryRunStore implements ObjectStore {
     @Override
     public StoreCapabilities probe(String owner) {
         throw new IllegalStateException("a dry run writes no probe");
-    }
-
-    @Override
-    public List<StoreCaveat> caveats() {
-        return store.caveats();
-    }
-
-    @Override
-    public void close() {
-        store.close();
     }
 }

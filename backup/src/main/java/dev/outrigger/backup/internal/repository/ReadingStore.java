@@ -1,0 +1,85 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStatus;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreCaveat;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A store that passes reads on to another one. A subclass decides what happens instead of each write. */
+public abstract class ReadingStore implements ObjectStore {
+
+    private final ObjectStore store;
+
+    protected ReadingStore(ObjectStore store) {
+        this.store = store;
+    }
+
+    @Override
+    public Optional<StoredObject> stat(ObjectName name) throws IOException {
+        return store.stat(name);
+    }
+
+    @Override
+    public Optional<ObjectStatus> status(ObjectName name) throws IOException {
+        return store.status(name);
+    }
+
+    @Override
+    public Optional<Protection> protection(ObjectName name) throws IOException {
+        return store.protection(name);
+    }
+
+    @Override
+    public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
+        return store.modifiedAt(name);
+    }
+
+    @Override
+    public Optional<InputStream> read(ObjectName name) throws IOException {
+        return store.read(name);
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        return store.list(prefix, after, limit);
+    }
+
+    @Override
+    public void forEach(String prefix, Visitor visitor) throws IOException {
+        store.forEach(prefix, visitor);
+    }
+
+    @Override
+    public void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
+        store.forEach(prefixes, visitor);
+    }
+
+    @Override
+    public List<Location> children(int limit) throws IOException {
+        return store.children(limit);
+    }
+
+    @Override
+    public Set<ObjectName> unfinished() throws IOException {
+        return store.unfinished();
+    }
+
+    @Override
+    public List<StoreCaveat> caveats() {
+        return store.caveats();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}
