@@ -107,7 +107,7 @@ class EarlierReleasesTest {
                 status,
                 sample.capabilities(),
                 sample.location(),
-                tables);
+                tables, Optional.empty());
         return JsonReader.object(SIGNER.codec().encode(manifest)).longValue("min_reader_version");
     }
 
