@@ -107,7 +107,8 @@ class EarlierReleasesTest {
                 status,
                 sample.capabilities(),
                 sample.location(),
-                tables, Optional.empty());
+                tables,
+                Optional.empty());
         return JsonReader.object(SIGNER.codec().encode(manifest)).longValue("min_reader_version");
     }
 
