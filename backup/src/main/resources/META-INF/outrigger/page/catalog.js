@@ -20,6 +20,7 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @property {number | null} size_bytes
  * @property {string} status
  * @property {string | null} [verified_at]
+ * @property {string} [depth]
  * @property {string | null} [proven_at]
  * @property {string | null} [proven_by]
  * @property {boolean} [encrypted]

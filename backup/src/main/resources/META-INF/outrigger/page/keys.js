@@ -8,12 +8,11 @@ import { dateTime } from './text.js';
 export const NOT_DECRYPTED = 'Only signature, lengths and hashes were checked. That does not show that the backup can be restored.';
 
 /**
- * Tells whether the last verification has not decrypted a backup. The API counts every other verification as a proof by reading.
+ * Tells whether the last verification has not decrypted a backup.
  *
  * @type {(backup: Backup) => boolean}
  */
-export const isOnlyChecked = backup =>
-    Boolean(backup.encrypted && backup.verified_at) && backup.proven_by !== 'restore' && backup.proven_at !== backup.verified_at;
+export const isOnlyChecked = backup => backup.depth === 'stored';
 
 /** @type {(backup: Backup) => Element | false} */
 export const encryption = ({ encrypted, key_missing }) =>

@@ -143,6 +143,7 @@ class EncryptedBackupsTest {
         assertThat(result.string("status")).isEqualTo("fine");
         assertThat(result.string("depth")).isEqualTo("stored");
         assertThat(listed("b1").optionalString("verified_at")).isPresent();
+        assertThat(listed("b1").string("depth")).isEqualTo("stored");
         assertThat(listed("b1").optionalString("proven_at")).isEmpty();
         assertThat(listed("b1").optionalBoolean("key_missing")).hasValue(true);
 

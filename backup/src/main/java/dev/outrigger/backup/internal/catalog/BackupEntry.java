@@ -52,12 +52,14 @@ public record BackupEntry(
      * When a backup was last checked.
      *
      * @param verifiedAt when the last verification ended that could read the manifest
+     * @param storedOnly whether that one found no damage, but had no key
      * @param readAt when a verification has last unpacked the backup, which needs the key; empty if none has, or the backup is damaged
      * @param provenAt the same for a rehearsal that has restored it
      */
-    public record Checks(Optional<Instant> verifiedAt, Optional<Instant> readAt, Optional<Instant> provenAt) {
+    public record Checks(
+            Optional<Instant> verifiedAt, boolean storedOnly, Optional<Instant> readAt, Optional<Instant> provenAt) {
 
-        static final Checks NONE = new Checks(Optional.empty(), Optional.empty(), Optional.empty());
+        static final Checks NONE = new Checks(Optional.empty(), false, Optional.empty(), Optional.empty());
     }
 
     static BackupEntry of(Manifest manifest, String location, Optional<Instant> lockedUntil) {
@@ -115,6 +117,7 @@ public record BackupEntry(
                 lockedUntil,
                 new Checks(
                         valid.map(VerificationName::time),
+                        valid.get().outcome() == Outcome.VERIFIED_STORED,
                         last(good, Outcome.VERIFIED),
                         last(good, Outcome.VERIFIED_BY_RESTORE)),
                 sizeBytes,

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.schedule.EndedBackup;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
@@ -69,6 +70,9 @@ final class CatalogJson {
         entry.product().ifPresent(product -> json.field(product.versionField(), product.version()));
         json.field("status", entry.status().label())
                 .field("verified_at", entry.verifiedAt().orElse(null));
+        if (entry.checks().storedOnly()) {
+            json.field("depth", VerificationResult.STORED);
+        }
         writeProof(json, entry);
         entry.sizeBytes().ifPresentOrElse(size -> json.field("size_bytes", size), () -> json.nullField("size_bytes"));
         entry.origin()
