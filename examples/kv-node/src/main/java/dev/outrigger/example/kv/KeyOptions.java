@@ -21,17 +21,20 @@ import org.slf4j.LoggerFactory;
  *
  * @param signingKey the file with the key that signs backups
  * @param acceptedSigningKeys the files with further keys whose signatures are accepted
+ * @param acceptsUnsigned whether backups without a signature are accepted
  * @param recipients the public keys to which backups are encrypted; none for no encryption
  * @param identityFile the file with private keys, which has to exist only while one is needed
  */
 public record KeyOptions(
         Optional<Path> signingKey,
         List<Path> acceptedSigningKeys,
+        boolean acceptsUnsigned,
         List<String> recipients,
         Optional<Path> identityFile) {
 
     /** Neither signs nor encrypts. */
-    public static final KeyOptions NONE = new KeyOptions(Optional.empty(), List.of(), List.of(), Optional.empty());
+    public static final KeyOptions NONE =
+            new KeyOptions(Optional.empty(), List.of(), false, List.of(), Optional.empty());
 
     private static final String SIGNING_KEY = "--backup-signing-key-file";
     private static final String ACCEPTED_KEY = "--backup-accept-signing-key-file";
@@ -54,7 +57,12 @@ public record KeyOptions(
         List<String> recipients = line.strings(RECIPIENT).stream()
                 .flatMap(value -> CommandLine.items(value).stream())
                 .toList();
-        KeyOptions keys = new KeyOptions(line.path(SIGNING_KEY), accepted, recipients, line.path(IDENTITY));
+        KeyOptions keys = new KeyOptions(
+                line.path(SIGNING_KEY),
+                accepted,
+                line.flag("--backup-accept-unsigned"),
+                recipients,
+                line.path(IDENTITY));
         if (keys.signingKey.isEmpty() && !recipients.isEmpty()) {
             throw new UsageException(RECIPIENT + ": without a signing key (expected: " + SIGNING_KEY
                     + " too, since encryption does not prove who wrote a backup)");
@@ -81,6 +89,9 @@ public record KeyOptions(
         for (Path file : acceptedSigningKeys) {
             byte[] key = readSigningKey(ACCEPTED_KEY, file);
             set(ACCEPTED_KEY, () -> builder.acceptSigningKey(key));
+        }
+        if (acceptsUnsigned) {
+            builder.acceptUnsigned();
         }
         if (!recipients.isEmpty()) {
             set(RECIPIENT, () -> builder.encryptTo(recipients.toArray(String[]::new)));

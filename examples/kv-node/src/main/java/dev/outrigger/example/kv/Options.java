@@ -58,6 +58,8 @@ public record Options(
                                     key that signs backups; only those with its signature are restored (default: none)
               --backup-accept-signing-key-file FILE
                                     earlier signing key, whose backups are still restored; may be given several times
+              --backup-accept-unsigned
+                                    also restore backups from before the first signing key
               --backup-recipient KEY
                                     public key age1... to which backups are encrypted;
                                     may be given several times; needs a signing key (default: no encryption)

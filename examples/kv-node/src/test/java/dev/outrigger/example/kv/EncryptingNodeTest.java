@@ -61,6 +61,25 @@ class EncryptingNodeTest {
     }
 
     @Test
+    void aBackupFromBeforeTheFirstKeysIsRestoredIfUnsignedOnesAreAccepted() throws Exception {
+        try (NodeProcess node =
+                NodeProcess.start(Files.createDirectory(directory.resolve("plain-node")), "--backup-root=" + root)) {
+            assertThat(node.post("/api/v1/backup", request("")).statusCode()).isEqualTo(200);
+        }
+
+        try (NodeProcess node = NodeProcess.start(
+                Files.createDirectory(directory.resolve("new-node")),
+                "--backup-root=" + root,
+                "--backup-signing-key-file=" + directory.resolve("new"),
+                "--backup-accept-unsigned",
+                "--backup-recipient=" + FIRST.recipient())) {
+            assertThat(NodeJobs.awaitEnd(node, NodeJobs.json(restore(node)).string("job_id"))
+                            .state())
+                    .isEqualTo("completed");
+        }
+    }
+
+    @Test
     void aRecipientWithATypingErrorStopsTheStart() throws UsageException {
         Options options = Options.parse(
                 "--port=0",

@@ -68,6 +68,8 @@ public record Options(
                                     key that signs backups, the same on all nodes (default: none)
               --backup-accept-signing-key-file FILE
                                     earlier signing key, whose backups are still restored; may be given several times
+              --backup-accept-unsigned
+                                    also restore backups from before the first signing key
               --backup-recipient KEY
                                     public key age1... to which backups are encrypted, the same on all nodes;
                                     may be given several times; needs a signing key (default: no encryption)

@@ -69,7 +69,8 @@ class OptionsTest {
                                 Duration.ZERO,
                                 14,
                                 Duration.ZERO,
-                                new KeyOptions(Optional.of(Path.of("k")), List.of(), List.of(), Optional.empty())),
+                                new KeyOptions(
+                                        Optional.of(Path.of("k")), List.of(), false, List.of(), Optional.empty())),
                         Duration.ofSeconds(16)));
         assertThat(options.localNodes()).extracting(MemberAddress::id).containsExactly("b");
     }
