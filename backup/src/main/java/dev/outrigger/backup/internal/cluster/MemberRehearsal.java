@@ -52,7 +52,6 @@ final class MemberRehearsal {
                 .read(request.backup())
                 .flatMap((Manifest found) -> found.table(request.table()))
                 .orElseThrow();
-        repository.files().requireKey(table.recipients());
         List<ManifestShard> led = new ArrayList<>();
         Set<Integer> notLed = new TreeSet<>(request.shards());
         Optional<NodeAddress> self = Optional.of(placement.self());

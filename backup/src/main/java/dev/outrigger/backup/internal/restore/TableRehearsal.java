@@ -58,7 +58,7 @@ public final class TableRehearsal {
      *
      * @return false if the host cannot open a table beside the live ones, so that the shards were only read
      * @throws RejectedRequestException if the rehearsal has failed: the shards are damaged, differ from the snapshot or cannot be opened, or
-     *     there is no space
+     *     there is no space or no key
      * @throws JobStoppedException if the job is stopped, or a restore needs the node
      * @throws IOException if the store fails
      */
@@ -83,6 +83,7 @@ public final class TableRehearsal {
 
     private boolean rehearse(ManifestTable table, List<ManifestShard> shards) throws Exception {
         context.priority().throwIfRestoring();
+        repository.files().requireKey(table.recipients());
         TableMetadata metadata = repository.files().metadata(table);
         Set<Integer> ids = shards.stream().map(ManifestShard::id).collect(Collectors.toSet());
         List<ShardDescription> descriptions = metadata.shards().stream()
