@@ -49,7 +49,7 @@ encrypted() {
     else
         echo "restic is missing, and left out"
     fi
-    # The cipher of JDK 17 is too slow for the goal.
+    # The goal is set for JDK 25, whose cipher is faster.
     if (($("$java" -XshowSettings:properties -version 2>&1 | sed -n 's/.*java.specification.version = //p') >= 25)); then has_goal=yes; fi
     for count in $shards; do
         describe_load 64 "$1" "$count"
