@@ -1,12 +1,16 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;
+import dev.outrigger.log.Log;
 import java.util.regex.Pattern;
 
 /** Checks the node id of a {@link BackupsBuilder}, and what no single setter can: whether its settings fit together. */
 final class BackupsValidation {
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     /** The same rule as for the node id of a sidecar. */
     private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
@@ -46,6 +50,19 @@ final class BackupsValidation {
                 throw new IllegalArgumentException(
                         "policy: '" + location + "' is only read (expected: no backupEvery there, or no onlyRead)");
             }
+            settings.policies.retention(location).ifPresent(rule -> warnOfOneSeries(policy, rule));
+        }
+    }
+
+    private static void warnOfOneSeries(BackupPolicy policy, RetentionRule rule) {
+        int length = policy.seriesLength().orElse(0);
+        if (rule.newerBackups() <= length) {
+            LOG.warn(
+                    "The policy of {} keeps {} backups, and up to {} share their pieces, so one damaged piece can cost all of them."
+                            + " Keep more backups than a series has",
+                    policy.location(),
+                    rule.newerBackups(),
+                    length);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.cluster.ClusterMember;
 import dev.outrigger.backup.internal.cluster.Membership;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.jobs.BackupTask;
@@ -48,7 +49,11 @@ final class JobContexts {
                 settings.compression,
                 settings.clock,
                 settings.nanoTime::getAsLong,
-                new SecureRandom());
+                new SecureRandom(),
+                new PieceSettings(
+                        settings.policies::seriesLength,
+                        PieceSettings.MAX_PIECE_BYTES,
+                        settings.stateDirectory.resolve(JobStores.PARTS)));
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         metrics.readLocks(queue.tasks(BackupTask.TYPE), BackupTask::locationOf);

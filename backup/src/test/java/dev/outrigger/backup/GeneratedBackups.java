@@ -84,7 +84,8 @@ final class GeneratedBackups {
                                         new BackupFile(names.shard(table, 0), 0, EMPTY, Recipients.NONE),
                                         0,
                                         0,
-                                        writer))))
+                                        writer,
+                                        Optional.empty()))))
                         .toList(),
                 Optional.empty());
     }

@@ -90,7 +90,9 @@ class ManyBackupsTest {
                 new StoreCapabilities(true, true),
                 TestNode.TEST_LOCATION,
                 List.of(ManifestTable.completed(
-                        table, metadata, List.of(new ManifestShard(0, Optional.empty(), archive, 0, 0, writer)))),
+                        table,
+                        metadata,
+                        List.of(new ManifestShard(0, Optional.empty(), archive, 0, 0, writer, Optional.empty())))),
                 Optional.empty());
         write(location, names.manifest(), new ManifestCodec(ManifestSigner.NONE).encode(manifest));
         write(location, metadata.name(), new byte[0]);

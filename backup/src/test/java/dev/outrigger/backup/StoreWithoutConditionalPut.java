@@ -72,5 +72,10 @@ record StoreWithoutConditionalPut(MemoryStore store) implements ObjectStore {
     }
 
     @Override
+    public ObjectStore pieces() {
+        return new StoreWithoutConditionalPut(store.pieces());
+    }
+
+    @Override
     public void close() {}
 }

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
@@ -65,6 +66,9 @@ public final class TestLocation {
     private final Encryption encryption;
     private final VersionMap tombstones = new VersionMap();
     private int backups;
+
+    /** Makes later backups incremental, if it is set. */
+    public PieceSettings pieces = PieceSettings.NONE;
 
     public TestLocation(Path directory) throws IOException {
         this(directory, ManifestSigner.NONE);
@@ -162,7 +166,8 @@ public final class TestLocation {
                 Compression.DEFAULT,
                 () -> START,
                 ManualTicker.slowTables(),
-                Seeds.newRandom());
+                Seeds.newRandom(),
+                pieces);
     }
 
     /** Collects garbage, while some jobs are running. */

@@ -22,6 +22,7 @@ import java.util.OptionalInt;
  * @param proveEvery the time between two rehearsals of a restore; empty for none
  * @param keepLast how many backups to keep; empty for no limit
  * @param keepFor how long to keep backups; empty for no limit
+ * @param seriesLength how many {@linkplain #incremental incremental} backups share their data at most; empty if each backup is whole
  */
 public record BackupPolicy(
         String location,
@@ -31,9 +32,11 @@ public record BackupPolicy(
         Optional<Duration> verifyEvery,
         Optional<Duration> proveEvery,
         OptionalInt keepLast,
-        Optional<Duration> keepFor) {
+        Optional<Duration> keepFor,
+        OptionalInt seriesLength) {
 
     private static final String DEFAULT_RULE = "default";
+    private static final int MAX_SERIES_LENGTH = 100;
     private static final Duration MIN = Duration.ofSeconds(1);
 
     /** A hundred years. Longer durations could exceed the range of time values. */
@@ -41,7 +44,7 @@ public record BackupPolicy(
 
     /**
      * @throws IllegalArgumentException if the location is malformed, a duration is below a second or above a hundred years, or a number is
-     *     not above 0
+     *     out of range
      */
     public BackupPolicy {
         location = Location.parse(location).toString();
@@ -58,6 +61,24 @@ public record BackupPolicy(
         if (keepLast.isPresent() && keepLast.getAsInt() < 1) {
             throw new IllegalArgumentException("keep last: " + keepLast.getAsInt() + " (expected: >= 1)");
         }
+        int length = requireNonNull(seriesLength, "seriesLength").orElse(MAX_SERIES_LENGTH);
+        if (length < 2 || length > MAX_SERIES_LENGTH) {
+            throw new IllegalArgumentException(
+                    "incremental: " + length + " (expected: 2 to " + MAX_SERIES_LENGTH + " backups in a series)");
+        }
+    }
+
+    /** Creates a policy whose backups are whole. */
+    public BackupPolicy(
+            String location,
+            String rule,
+            Optional<Duration> backupInterval,
+            Duration jitter,
+            Optional<Duration> verifyEvery,
+            Optional<Duration> proveEvery,
+            OptionalInt keepLast,
+            Optional<Duration> keepFor) {
+        this(location, rule, backupInterval, jitter, verifyEvery, proveEvery, keepLast, keepFor, OptionalInt.empty());
     }
 
     /** Returns a policy for a location that schedules nothing. */
@@ -80,7 +101,8 @@ public record BackupPolicy(
      * @param name letters, digits, {@code . _ -}, at most 64, beginning with a letter or digit
      */
     public BackupPolicy rule(String name) {
-        return new BackupPolicy(location, name, backupInterval, jitter, verifyEvery, proveEvery, keepLast, keepFor);
+        return new BackupPolicy(
+                location, name, backupInterval, jitter, verifyEvery, proveEvery, keepLast, keepFor, seriesLength);
     }
 
     /**
@@ -91,13 +113,15 @@ public record BackupPolicy(
      */
     public BackupPolicy backupEvery(Duration interval, Duration newJitter) {
         Optional<Duration> every = Optional.of(requireNonNull(interval, "interval"));
-        return new BackupPolicy(location, rule, every, newJitter, verifyEvery, proveEvery, keepLast, keepFor);
+        return new BackupPolicy(
+                location, rule, every, newJitter, verifyEvery, proveEvery, keepLast, keepFor, seriesLength);
     }
 
     /** Verifies all backups at regular intervals. */
     public BackupPolicy verifyEvery(Duration interval) {
         Optional<Duration> every = Optional.of(requireNonNull(interval, "interval"));
-        return new BackupPolicy(location, rule, backupInterval, jitter, every, proveEvery, keepLast, keepFor);
+        return new BackupPolicy(
+                location, rule, backupInterval, jitter, every, proveEvery, keepLast, keepFor, seriesLength);
     }
 
     /**
@@ -106,7 +130,8 @@ public record BackupPolicy(
      */
     public BackupPolicy proveEvery(Duration interval) {
         Optional<Duration> every = Optional.of(requireNonNull(interval, "interval"));
-        return new BackupPolicy(location, rule, backupInterval, jitter, verifyEvery, every, keepLast, keepFor);
+        return new BackupPolicy(
+                location, rule, backupInterval, jitter, verifyEvery, every, keepLast, keepFor, seriesLength);
     }
 
     /**
@@ -116,7 +141,15 @@ public record BackupPolicy(
      */
     public BackupPolicy keepLast(int count) {
         return new BackupPolicy(
-                location, rule, backupInterval, jitter, verifyEvery, proveEvery, OptionalInt.of(count), keepFor);
+                location,
+                rule,
+                backupInterval,
+                jitter,
+                verifyEvery,
+                proveEvery,
+                OptionalInt.of(count),
+                keepFor,
+                seriesLength);
     }
 
     /**
@@ -125,7 +158,22 @@ public record BackupPolicy(
      */
     public BackupPolicy keepFor(Duration duration) {
         Optional<Duration> limit = Optional.of(requireNonNull(duration, "duration"));
-        return new BackupPolicy(location, rule, backupInterval, jitter, verifyEvery, proveEvery, keepLast, limit);
+        return new BackupPolicy(
+                location, rule, backupInterval, jitter, verifyEvery, proveEvery, keepLast, limit, seriesLength);
+    }
+
+    /**
+     * Makes the backups of this policy's rule incremental. Each still reads all data, but stores only the pieces that have changed. Any backup
+     * can be deleted, and all others restore. Default: each backup is whole.
+     *
+     * <p>A series of backups shares pieces, and the next series shares nothing with it. One damaged piece can cost all backups of its series,
+     * so more than {@code n} backups should be kept.
+     *
+     * @param n how many backups a series has at most, 2 to 100
+     */
+    public BackupPolicy incremental(int n) {
+        return new BackupPolicy(
+                location, rule, backupInterval, jitter, verifyEvery, proveEvery, keepLast, keepFor, OptionalInt.of(n));
     }
 
     private static void requireInRange(String name, Optional<Duration> duration) {

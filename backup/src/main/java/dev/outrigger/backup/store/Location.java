@@ -42,6 +42,20 @@ public sealed interface Location permits FileLocation, S3Location {
         }
     }
 
+    /**
+     * Returns a directory or prefix directly below this one.
+     *
+     * @throws StoreException if that would be too long
+     */
+    default Location child(String name) throws StoreException {
+        return tryParse(this + "/" + name)
+                .orElseThrow(() -> new StoreException(
+                        StoreException.Kind.REFUSED,
+                        "the location is too long for /" + name + " (expected: a shorter one)",
+                        this,
+                        null));
+    }
+
     /** Returns whether another location is this one or under it. Compares segments, and does not resolve links. */
     boolean contains(Location other);
 

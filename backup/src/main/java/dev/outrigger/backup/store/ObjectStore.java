@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 
 /**
  * The objects at one location. Names have no directories.
@@ -21,6 +22,9 @@ import java.util.Set;
  * thread was interrupted. The same holds for sinks and streams.
  */
 public interface ObjectStore extends AutoCloseable {
+
+    /** The name of the directory or prefix with the pieces of incremental backups. */
+    String PIECES = "pieces";
 
     /**
      * Begins to write an object whose name must be free. The object exists once {@link ObjectSink#commit} has returned, and not before.
@@ -55,12 +59,13 @@ public interface ObjectStore extends AutoCloseable {
      *
      * @param lockedUntil until when nobody can destroy this version of the object: the end of its retention by Object Lock in compliance
      *     mode. Empty if it has none, or the caller may not read it
+     * @param expires whether a lifecycle rule will delete the object because of its age
      */
-    record Protection(StoredObject object, Optional<Instant> lockedUntil) {}
+    record Protection(StoredObject object, Optional<Instant> lockedUntil, boolean expires) {}
 
     /** Returns length, version and protection of an object, if it exists. Takes no more requests than {@link #stat}. */
     default Optional<Protection> protection(ObjectName name) throws IOException {
-        return stat(name).map(object -> new Protection(object, Optional.empty()));
+        return stat(name).map(object -> new Protection(object, Optional.empty(), false));
     }
 
     /** Returns when an object was written, by the clock of the store, if the object exists. */
@@ -155,6 +160,18 @@ public interface ObjectStore extends AutoCloseable {
      */
     default List<Location> children(int limit) throws IOException {
         return List.of();
+    }
+
+    /**
+     * Returns the store of the directory or prefix {@value #PIECES} below this location. Sends no request, and need not be closed.
+     *
+     * @throws StoreException if the location is too long to have one
+     */
+    ObjectStore pieces() throws IOException;
+
+    /** Returns a permit for each object that may be opened before it is needed, shared by all users of a connection. Default: none. */
+    default Semaphore openAhead() {
+        return new Semaphore(0);
     }
 
     /** Deletes an object, if it exists. */

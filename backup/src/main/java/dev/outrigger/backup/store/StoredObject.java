@@ -14,4 +14,19 @@ public record StoredObject(ObjectName name, long bytes, String version) {
             throw new IllegalArgumentException("bytes of " + name + ": " + bytes + " (expected: >= 0)");
         }
     }
+
+    /**
+     * Returns this object, which was just written.
+     *
+     * @throws StoreException if it has another length than what was written
+     */
+    public StoredObject requireBytes(long written) throws StoreException {
+        if (bytes != written) {
+            throw new StoreException(
+                    StoreException.Kind.DAMAGED,
+                    "file: " + name + " has " + bytes + " bytes at the location (expected: " + written
+                            + ", which were written)");
+        }
+        return this;
+    }
 }

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.cluster.LastLock;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.Product;
@@ -78,7 +79,8 @@ final class SimulatedNode {
                 clock,
                 // Records no table in the lock, every second one, or each.
                 new ManualTicker(Duration.ofMillis(600L * names.nextInt(3))),
-                names);
+                names,
+                PieceSettings.NONE);
     }
 
     /** Returns the list of what this member has written for a table of a backup. */

@@ -70,19 +70,30 @@ public final class MemoryStore implements ObjectStore {
     private static final int PAGE = 10;
 
     private final Contents contents;
+
+    /** Present in the store of pieces, which uses its hook. */
+    private final Optional<MemoryStore> parent;
+
     private volatile Hook hook = new Hook() {};
 
     public MemoryStore() {
-        this(new Contents());
+        this(new Contents(), Optional.empty());
     }
 
-    private MemoryStore(Contents contents) {
+    private MemoryStore(Contents contents, Optional<MemoryStore> parent) {
         this.contents = contents;
+        this.parent = parent;
     }
 
     /** Returns another store with the same objects and its own hook, as another process has it. */
     public MemoryStore newClient() {
-        return new MemoryStore(contents);
+        return new MemoryStore(contents, Optional.empty());
+    }
+
+    /** Its operations reach the hook of this store, with names that begin with {@code pieces/}. */
+    @Override
+    public MemoryStore pieces() {
+        return new MemoryStore(contents.pieces(), Optional.of(this));
     }
 
     /** Sets the hook for all further operations. */
@@ -216,7 +227,7 @@ public final class MemoryStore implements ObjectStore {
 
     /** Returns the number of changes so far. */
     public long changes() {
-        return contents.changes;
+        return contents.changes + contents.pieces().changes;
     }
 
     @Override
@@ -262,7 +273,9 @@ public final class MemoryStore implements ObjectStore {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("interrupted at " + operation + " of " + name);
         }
-        return hook.run(operation, name, step);
+        return parent.isPresent()
+                ? parent.get().runWithHook(operation, PIECES + "/" + name, step)
+                : hook.run(operation, name, step);
     }
 
     private record Stored(StoredObject metadata, byte[] content, Instant modified) {}
@@ -317,6 +330,16 @@ public final class MemoryStore implements ObjectStore {
         private volatile Predicate<ObjectName> linked = name -> false;
         private volatile long changes;
         private volatile InstantSource clock = InstantSource.system();
+
+        private Contents pieces;
+
+        synchronized Contents pieces() {
+            if (pieces == null) {
+                pieces = new Contents();
+                pieces.clock = () -> clock.instant();
+            }
+            return pieces;
+        }
 
         synchronized Optional<Stored> find(ObjectName name) {
             return Optional.ofNullable(objects.get(name));

@@ -2,8 +2,10 @@ package dev.outrigger.backup.internal.archive;
 
 import dev.outrigger.backup.internal.archive.tar.ArchiveInput;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.archive.tar.CompressedInput;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.archive.tar.EntryName;
+import dev.outrigger.backup.internal.archive.tar.StoredInput;
 import dev.outrigger.backup.internal.archive.tar.TarEntry;
 import dev.outrigger.backup.internal.archive.tar.TarHeader;
 import java.io.IOException;
@@ -75,7 +77,21 @@ public final class ShardArchiveReader {
             ArchiveDestination destination,
             TransferControl transferControl)
             throws IOException, InterruptedException {
-        try (ArchiveInput archive = new ArchiveInput(in, decryption, expected)) {
+        return read(
+                new StoredInput(in, decryption, expected.bytes(), expected.sha256()),
+                expected,
+                destination,
+                transferControl);
+    }
+
+    /** Reads an archive whose source checks its own stored bytes, such as one in pieces. */
+    public static ArchiveHeader read(
+            CompressedInput in,
+            ArchiveSummary expected,
+            ArchiveDestination destination,
+            TransferControl transferControl)
+            throws IOException, InterruptedException {
+        try (ArchiveInput archive = new ArchiveInput(in, expected.rawBytes())) {
             return new ShardArchiveReader(archive, expected, destination, transferControl).extractAll();
         } catch (ClosedByInterruptException e) {
             throw TransferControl.interruption(e);

@@ -2,9 +2,11 @@ package dev.outrigger.backup.internal.archive;
 
 import dev.outrigger.backup.internal.archive.tar.ArchiveOutput;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.archive.tar.CompressedOutput;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.archive.tar.EntryName;
 import dev.outrigger.backup.internal.archive.tar.TarHeader;
+import dev.outrigger.backup.internal.archive.tar.TarSink;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
@@ -78,8 +80,16 @@ public final class ShardArchiveWriter {
      */
     public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files)
             throws IOException, InterruptedException {
+        try (CompressedOutput sink = new CompressedOutput(out, compression, recipients, tarBytes(files))) {
+            return write(sink, header, files);
+        }
+    }
+
+    /** Writes the same tar to a sink that compresses it in its own way. */
+    public ArchiveSummary write(TarSink sink, ArchiveHeader header, List<ShardFile> files)
+            throws IOException, InterruptedException {
         try {
-            return writeSorted(out, header, sortByName(files));
+            return writeSorted(sink, header, sortByName(files));
         } catch (ClosedByInterruptException e) {
             throw TransferControl.interruption(e);
         }
@@ -113,22 +123,25 @@ public final class ShardArchiveWriter {
         return true;
     }
 
-    private ArchiveSummary writeSorted(OutputStream out, ArchiveHeader header, List<ShardFile> files)
+    private ArchiveSummary writeSorted(TarSink sink, ArchiveHeader header, List<ShardFile> files)
             throws IOException, InterruptedException {
         FileReader reading = new FileReader(transferControl, longest(files));
         Iterator<ShardFile> rest = files.iterator();
-        try (ArchiveOutput archive = new ArchiveOutput(out, compression, recipients, tarBytes(files))) {
-            List<ShardFile> group = nextGroup(rest);
-            byte[] first = new HeaderDocument(header, list(group), rest.hasNext()).encode();
-            archive.writeMetadataEntry(HeaderDocument.ENTRY_NAME, first);
-            writeFiles(archive, reading, group);
-            while (rest.hasNext()) {
-                group = nextGroup(rest);
-                archive.writeMetadataEntry(FileList.ENTRY_NAME, FileList.encode(list(group)));
-                writeFiles(archive, reading, group);
-            }
-            return archive.finish(files.size());
+        ArchiveOutput archive = new ArchiveOutput(sink);
+        List<ShardFile> group = nextGroup(rest);
+        byte[] first = new HeaderDocument(header, list(group), rest.hasNext()).encode();
+        archive.writeMetadataEntry(HeaderDocument.ENTRY_NAME, first);
+        sink.separate();
+        Checksums checksums = writeFiles(archive, reading, group);
+        while (rest.hasNext()) {
+            archive.writeMetadataEntry(Checksums.ENTRY_NAME, checksums.encode());
+            group = nextGroup(rest);
+            archive.writeMetadataEntry(FileList.ENTRY_NAME, FileList.encode(list(group)));
+            checksums = writeFiles(archive, reading, group);
         }
+        sink.separate();
+        archive.writeMetadataEntry(Checksums.ENTRY_NAME, checksums.encode());
+        return archive.finish(files.size());
     }
 
     /** Returns the files of the next list, so that no list needs much memory. It depends only on the names: equal files give an equal archive. */
@@ -148,7 +161,7 @@ public final class ShardArchiveWriter {
     }
 
     /** Estimates the length of the tar. */
-    private static long tarBytes(List<ShardFile> files) {
+    public static long tarBytes(List<ShardFile> files) {
         return files.stream()
                 .mapToLong(file -> file.bytes() + 4L * TarHeader.BYTES)
                 .reduce(8L * TarHeader.BYTES, (one, other) -> Math.min(one + other, 1L << 40));
@@ -160,14 +173,14 @@ public final class ShardArchiveWriter {
                 .toList();
     }
 
-    /** Writes the files of a group, and then their checksums. */
-    private void writeFiles(ArchiveOutput archive, FileReader reading, List<ShardFile> group)
+    /** Writes the files of a group, and returns their checksums. */
+    private Checksums writeFiles(ArchiveOutput archive, FileReader reading, List<ShardFile> group)
             throws IOException, InterruptedException {
         Checksums checksums = new Checksums(group.size());
         for (int i = 0; i < group.size(); i++) {
             checksums.set(i, writeFile(archive, reading, group.get(i)));
         }
-        archive.writeMetadataEntry(Checksums.ENTRY_NAME, checksums.encode());
+        return checksums;
     }
 
     /** Writes a file, and returns its checksum. */

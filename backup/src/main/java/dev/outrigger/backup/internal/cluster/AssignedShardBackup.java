@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.create.ShardBackup;
 import dev.outrigger.backup.internal.create.WrittenObjects;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -38,6 +39,7 @@ public final class AssignedShardBackup {
     private final JobControl control;
     private final ReusableShards earlier;
     private final LockFence fence;
+    private final SeriesBases.Cache bases;
 
     /** What is at the location, by the ids of the shards. Several threads add to it. */
     private final Map<Integer, WrittenShard> written = new ConcurrentHashMap<>();
@@ -55,6 +57,7 @@ public final class AssignedShardBackup {
         this.request = request;
         this.repository = repository;
         this.control = control;
+        this.bases = lock.bases();
         this.fence = new LockFence(repository, request, lock);
     }
 
@@ -111,8 +114,10 @@ public final class AssignedShardBackup {
                         .sum();
         control.total(all, led.size());
         control.phase("table " + request.table(), all, led.size());
+        // The coordinator has written the member file before its first request.
+        Optional<SeriesBases> series = bases.get(repository, request.token(), request.series(), context.nodeId());
         new ShardBackup(context, repository, new WrittenObjects(), control, request.createdAt())
-                .writeAll(request.table(), missing, request.names(), new ShardBackup.Listener() {
+                .writeAll(request.table(), missing, request.names(), series, new ShardBackup.Listener() {
                     @Override
                     public void beforeCommit(ObjectName name) throws Exception {
                         fence.requireLocked();

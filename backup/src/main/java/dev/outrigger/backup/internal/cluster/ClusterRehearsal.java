@@ -9,12 +9,14 @@ import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.restore.BackupTable;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Has each member of a cluster rehearse the restore of the shards of a table that it leads. Used by one thread, once. */
@@ -25,6 +27,7 @@ final class ClusterRehearsal implements ShardAssignments.Work {
     private final RestoreId id;
     private final BackupTable source;
     private Recipients recipients = Recipients.NONE;
+    private Optional<SeriesId> series = Optional.empty();
     private final Location location;
     private final JobControl control;
     private final String attempt = UUID.randomUUID().toString();
@@ -51,6 +54,7 @@ final class ClusterRehearsal implements ShardAssignments.Work {
     /** Runs the rehearsal, with the result and the exceptions of {@link RehearsalTask.Rehearsal#run}. */
     boolean run(ManifestTable table) throws IOException, RejectedRequestException {
         recipients = table.recipients();
+        series = table.series();
         try {
             new ShardAssignments(members, table.name(), table.shardIds()).run(this, control);
             return opened;
@@ -74,7 +78,13 @@ final class ClusterRehearsal implements ShardAssignments.Work {
                 shards,
                 "",
                 recipients,
+                series,
                 true);
+    }
+
+    @Override
+    public boolean isIncremental() {
+        return series.isPresent();
     }
 
     @Override

@@ -151,7 +151,13 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 batch,
                 suffix,
                 attempt.repository().files().recipients(),
+                attempt.series(),
                 false);
+    }
+
+    @Override
+    public boolean isIncremental() {
+        return attempt.series().isPresent();
     }
 
     /** Accepts shards only if the location has what the member has written. */

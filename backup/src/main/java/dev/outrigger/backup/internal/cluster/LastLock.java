@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredLock;
+import dev.outrigger.backup.internal.series.SeriesBases;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
@@ -17,6 +18,13 @@ public final class LastLock {
 
     /** A lock can have megabytes, and is of no use after its backup. */
     private volatile SoftReference<StoredLock> last = new SoftReference<>(null);
+
+    private final SeriesBases.Cache bases = new SeriesBases.Cache();
+
+    /** Returns what else the requests of one backup would each read. */
+    SeriesBases.Cache bases() {
+        return bases;
+    }
 
     /** Tells whether a backup has a lock now that meets a condition. */
     boolean matches(BackupRepository repository, BackupId id, Predicate<LockRecord> condition) throws IOException {

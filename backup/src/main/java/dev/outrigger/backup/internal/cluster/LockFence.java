@@ -33,7 +33,7 @@ final class LockFence {
     }
 
     /**
-     * Checks that the lock exists, belongs to the requesting attempt, names all requested files, and has the recipients of this member.
+     * Checks that the lock exists, belongs to the requesting attempt, names the series and all requested files, and has the recipients of this member.
      *
      * @throws BackupConflictException if not
      */
@@ -49,6 +49,7 @@ final class LockFence {
                 found -> found.token().equals(request.token())
                         && found.bootId().equals(request.attemptId())
                         && found.recipients().equals(own)
+                        && found.series().equals(request.series())
                         && found.tables().stream().anyMatch(this::namesRequestedFiles));
         if (!isLocked) {
             throw new BackupConflictException("backup_id: '" + request.backup() + "', table: '" + request.table()

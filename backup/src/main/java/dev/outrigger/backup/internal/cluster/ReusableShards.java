@@ -52,7 +52,8 @@ public final class ReusableShards {
         ShardBackupRequest earlier = ShardBackupHandler.requestOf(job);
         if (!earlier.isSameBackup(request)
                 || !earlier.table().equals(request.table())
-                || !earlier.recipients().equals(request.recipients())) {
+                || !earlier.recipients().equals(request.recipients())
+                || !earlier.series().equals(request.series())) {
             return Stream.empty();
         }
         try {

@@ -123,6 +123,9 @@ final class ShardAssignments {
     /** What the shards are assigned for. */
     interface Work {
 
+        /** Tells whether the shards are in pieces. */
+        boolean isIncremental();
+
         /**
          * Creates one request.
          *
@@ -184,9 +187,10 @@ final class ShardAssignments {
         requireLeaderInTime();
         for (Map.Entry<NodeAddress, List<Integer>> entry : assignable.entrySet()) {
             List<Integer> shards = entry.getValue();
-            for (int from = 0; from < shards.size(); from += ShardBackupRequest.MAX_SHARDS) {
-                List<Integer> batch =
-                        shards.subList(from, Math.min(shards.size(), from + ShardBackupRequest.MAX_SHARDS));
+            // The result of such a shard has up to 100 runs, and all results must fit into the record of a job.
+            int most = ShardBackupRequest.MAX_SHARDS / (work.isIncremental() ? 4 : 1);
+            for (int from = 0; from < shards.size(); from += most) {
+                List<Integer> batch = shards.subList(from, Math.min(shards.size(), from + most));
                 assign(entry.getKey(), work.request(batch, batch.stream().anyMatch(everAssigned::contains)));
             }
         }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.cluster;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
@@ -10,6 +11,7 @@ import dev.outrigger.json.JsonWriter;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +28,7 @@ import java.util.regex.Pattern;
  * @param shards the ids of the shards
  * @param suffix of the names of the archives, as in the lock
  * @param recipients to which the archives are encrypted, as in the lock
+ * @param series whose pieces the shards have, as in the lock; empty for a whole backup
  * @param rehearsal whether to rehearse the restore of these shards instead; there is no lock then, and the token is the id of the rehearsal
  */
 public record ShardBackupRequest(
@@ -39,6 +42,7 @@ public record ShardBackupRequest(
         List<Integer> shards,
         String suffix,
         Recipients recipients,
+        Optional<SeriesId> series,
         boolean rehearsal) {
 
     /** The limit of shards in one request. Their results must fit into the record of a job. */
@@ -54,7 +58,7 @@ public record ShardBackupRequest(
         requireToken("token", token);
         requireToken("run", attemptId);
         shards = List.copyOf(shards);
-        new BackupNames(backup, suffix, false);
+        new BackupNames(backup).withSuffix(suffix);
         if (shards.isEmpty() || shards.size() > MAX_SHARDS) {
             throw new IllegalArgumentException("shards: " + shards.size() + " (expected: 1 to " + MAX_SHARDS + ")");
         }
@@ -72,7 +76,7 @@ public record ShardBackupRequest(
 
     /** Returns the names of the archives. */
     public BackupNames names() {
-        return new BackupNames(backup, suffix, recipients.encrypt());
+        return new BackupNames(backup, recipients, series).withSuffix(suffix);
     }
 
     /** Tells whether another request is for the same backup. The attempts may differ. */
@@ -82,16 +86,20 @@ public record ShardBackupRequest(
 
     /** Encodes the request, as a request body and as the payload of the task. */
     public byte[] encode() {
-        return JsonWriter.object(json -> recipients.write(json.field("order_id", id)
-                .field("backup_id", backup.value())
-                .field("location", location)
-                .field("token", token)
-                .field("run", attemptId)
-                .field("created_at", createdAt)
-                .field("table", table.value())
-                .numbers("shards", shards)
-                .field("suffix", suffix)
-                .field("rehearsal", rehearsal)));
+        return JsonWriter.object(json -> {
+            json.field("order_id", id)
+                    .field("backup_id", backup.value())
+                    .field("location", location)
+                    .field("token", token)
+                    .field("run", attemptId)
+                    .field("created_at", createdAt)
+                    .field("table", table.value())
+                    .numbers("shards", shards)
+                    .field("suffix", suffix)
+                    .field("rehearsal", rehearsal);
+            recipients.write(json);
+            series.ifPresent(known -> known.write(json));
+        });
     }
 
     /**
@@ -121,6 +129,7 @@ public record ShardBackupRequest(
                 json.longValues("shards").stream().map(ShardBackupRequest::id).toList(),
                 json.optionalString("suffix").orElse(""),
                 Recipients.read(json),
+                SeriesId.read(json),
                 json.optionalBoolean("rehearsal").orElse(false));
     }
 

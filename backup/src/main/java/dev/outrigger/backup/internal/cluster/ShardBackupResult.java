@@ -90,7 +90,8 @@ public record ShardBackupResult(
     }
 
     private static WrittenShard shard(JsonObject json, ShardBackupRequest request) {
-        ManifestShard entry = ManifestShard.read(json, request.backup(), request.recipients(), request.table());
+        ManifestShard entry =
+                ManifestShard.read(json, request.backup(), request.recipients(), request.series(), request.table());
         return new WrittenShard(
                 entry,
                 ArchiveHeader.read(json, entry.id()),

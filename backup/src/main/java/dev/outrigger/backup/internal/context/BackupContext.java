@@ -24,6 +24,7 @@ import java.util.random.RandomGenerator;
  * @param clock the timestamps of tombstones; decides nothing
  * @param ticker spaces the writes of a lock
  * @param random makes names that nobody else uses; safe for use by many threads
+ * @param pieces how incremental backups are made
  */
 public record BackupContext(
         String nodeId,
@@ -36,7 +37,8 @@ public record BackupContext(
         Compression compression,
         InstantSource clock,
         Ticker ticker,
-        RandomGenerator random) {
+        RandomGenerator random,
+        PieceSettings pieces) {
 
     /** @throws IllegalArgumentException if {@code parallelShards} is negative */
     public BackupContext {

@@ -2,8 +2,10 @@ package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.log.Log;
+import java.util.Optional;
 
 /**
  * What the tables of one {@link BackupAttempt} are written with.
@@ -24,6 +26,11 @@ public record AttemptContext(
     /** Returns the id of the attempt, as in the lock. */
     public String id() {
         return lock.attemptId();
+    }
+
+    /** Returns the series of the backup; empty if it is whole. */
+    public Optional<SeriesId> series() {
+        return lock.series();
     }
 
     /** Returns the files that the attempt has written. */

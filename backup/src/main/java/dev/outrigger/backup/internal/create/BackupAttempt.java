@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
@@ -22,9 +23,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -116,13 +120,18 @@ public final class BackupAttempt {
             repository.index().add(context.writer(), lock.sequence(), request.id());
             AttemptContext attempt =
                     new AttemptContext(context, request, repository, lock, snapshots, new BackupSize(control), control);
-            List<ManifestTable> tables = new BackupTables(writer, attempt).write();
+            BackupSeries series = new BackupSeries(attempt);
+            List<ManifestTable> tables;
+            do { // A second time only in a new series, which has no backup that could be damaged.
+                series.join();
+                tables = new BackupTables(writer, attempt).write();
+            } while (series.isDamaged());
             if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
                 abort();
                 return new BackupOutcome(request.id(), tables, snapshots.warnings(), Optional.empty());
             }
-            Optional<Instant> lockedUntil =
-                    snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards());
+            Optional<Instant> lockedUntil = series.requirePieces(
+                    tables, snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards()));
             control.throwIfStopped();
             Manifest manifest = newManifest(tables, lock.sequence(), lockedUntil);
             Manifest decided = commit(manifest);
@@ -217,6 +226,10 @@ public final class BackupAttempt {
         }
         // Another process may have replaced or removed the lock while this one was paused.
         removal.removeUnused(snapshots.writtenObjects().all(), decided);
+        Set<SeriesId> left = Stream.concat(lock.flatMap(LockRecord::series).stream(), snapshots.joined().stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        decided.series().ifPresent(left::remove); // The collection after the backup sweeps that one.
+        BackupSeries.sweep(context, repository, left);
     }
 
     private BackupConflictException conflict(String reason) {

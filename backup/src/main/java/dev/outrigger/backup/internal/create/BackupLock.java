@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
 import dev.outrigger.backup.spi.TableName;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +40,7 @@ final class BackupLock {
     private final BackupRepository repository;
     private final BackupContext context;
     private final JobControl control;
-    private final BackupNames names;
+
     private final LockSchedule schedule;
     private final ReservedNames reserved;
     private final boolean isNew;
@@ -53,6 +55,7 @@ final class BackupLock {
     private final Map<TableName, List<ObjectName>> ownFiles = new HashMap<>();
 
     private LockRecord lockRecord;
+    private BackupNames names;
 
     /** The lock as this attempt has replaced it last. */
     private Optional<StoredObject> stored = Optional.empty();
@@ -77,7 +80,7 @@ final class BackupLock {
         this.repository = repository;
         this.context = context;
         this.control = control;
-        this.names = new BackupNames(id, lockRecord.recipients());
+        this.names = new BackupNames(id, lockRecord.recipients(), lockRecord.series());
         this.schedule = kept.lockSchedule();
         this.reserved = kept.reservedNames();
         this.lockRecord = lockRecord;
@@ -132,6 +135,36 @@ final class BackupLock {
 
     String attemptId() {
         return lockRecord.bootId();
+    }
+
+    /** Returns the series of the backup; empty if it is whole. */
+    Optional<SeriesId> series() {
+        return lockRecord.series();
+    }
+
+    /** Makes sure that this attempt has written the lock, whose time is then the present one of the store. */
+    void refresh() throws IOException {
+        if (!isNew && stored.isEmpty()) {
+            write(List.of());
+        }
+    }
+
+    /** Sets the series before the first table. Complete tables of another one do not count any more. */
+    void useSeries(Optional<SeriesId> series) throws IOException {
+        if (series.equals(lockRecord.series())) {
+            return;
+        }
+        lockRecord = lockRecord.inSeries(series);
+        names = new BackupNames(names.id(), lockRecord.recipients(), series);
+        reserved.retain(lockRecord.tables().stream()
+                .filter(entry -> entry.pieces() == names.pieces())
+                .collect(Collectors.toSet()));
+        completed.clear();
+        manifestBytes = 0;
+        recorded = Progress.NONE;
+        if (!isNew || stored.isPresent()) { // A new lock is written again for its first table.
+            write(List.of());
+        }
     }
 
     /** Returns the tables that are recorded as complete. */
@@ -216,7 +249,7 @@ final class BackupLock {
     }
 
     private LockedTable entry(TableName table, List<Integer> shards, String suffix) {
-        return new LockedTable(table, shards, suffix, names.encrypted());
+        return new LockedTable(table, shards, suffix, names.encrypted(), names.pieces());
     }
 
     private LockedTable withNewSuffix(LockedTable entry) {

@@ -7,6 +7,8 @@ import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.series.SeriesBases;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.log.Log;
@@ -39,6 +41,12 @@ public final class BackupSnapshots implements AutoCloseable {
     private final LockSchedule lockSchedule = new LockSchedule();
     private final ReservedNames reservedNames = new ReservedNames();
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final SeriesBases.Cache bases = new SeriesBases.Cache();
+
+    private final Set<SeriesId> joined = new LinkedHashSet<>();
+
+    /** That of all shards that were written. */
+    private Optional<SeriesId> series = Optional.empty();
 
     /** The tables whose snapshots are of one moment, and those among them that the host could not take. */
     private final Set<TableName> together = new LinkedHashSet<>();
@@ -64,6 +72,31 @@ public final class BackupSnapshots implements AutoCloseable {
 
     ReservedNames reservedNames() {
         return reservedNames;
+    }
+
+    SeriesBases.Cache bases() {
+        return bases;
+    }
+
+    Optional<SeriesId> series() {
+        return series;
+    }
+
+    /** Returns each series in which this process may have written pieces. */
+    Set<SeriesId> joined() {
+        return joined;
+    }
+
+    /** Sets the series. If it changes, all is written again, from new snapshots, so that the tables can still be of one moment. */
+    void useSeries(Optional<SeriesId> other) {
+        if (!other.equals(series)) {
+            series = other;
+            other.ifPresent(joined::add);
+            close();
+            completed.clear();
+            together.clear();
+            failed.clear();
+        }
     }
 
     /**

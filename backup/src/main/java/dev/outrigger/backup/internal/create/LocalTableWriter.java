@@ -73,7 +73,18 @@ public final class LocalTableWriter implements TableWriter {
                         attempt.writtenObjects(),
                         attempt.control(),
                         attempt.request().requestedAt())
-                .writeAll(table, missing, names, (shard, entry, stored) -> written.put(shard.id(), entry));
+                .writeAll(
+                        table,
+                        missing,
+                        names,
+                        attempt.snapshots()
+                                .bases()
+                                .get(
+                                        attempt.repository(),
+                                        attempt.request().token(),
+                                        attempt.series(),
+                                        attempt.context().nodeId()),
+                        (shard, entry, stored) -> written.put(shard.id(), entry));
         return backup.finish(
                 metadata,
                 List.copyOf(new TreeMap<>(written).values()),

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.create;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.Ticker;
 import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +40,11 @@ final class LockSchedule {
         Progress plus(ManifestTable table) {
             return new Progress(
                     tables + 1,
-                    bytes + table.files().mapToLong(BackupFile::bytes).sum());
+                    bytes
+                            + table.metadata().map(BackupFile::bytes).orElse(0L)
+                            + table.shards().stream()
+                                    .mapToLong(ManifestShard::sizeBytes)
+                                    .sum());
         }
     }
 

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
@@ -47,7 +48,7 @@ final class ResumedTableVerifier {
                 }));
         List<Optional<StoredObject>> found =
                 new ShardThreads("verify", attempt.context().parallelShards()).runIo(checks);
-        if (damaged.get()) {
+        if (damaged.get() || !haveIntactPieces(table)) {
             LOG.warn(
                     "Backup {}: table {} is damaged or archived, and written again",
                     attempt.request().id(),
@@ -56,6 +57,27 @@ final class ResumedTableVerifier {
         }
         found.forEach(file -> attempt.writtenObjects().add(file.orElseThrow()));
         return true;
+    }
+
+    /** Reads the pieces that this backup has written. Those of earlier backups are looked at as any writer does. */
+    private boolean haveIntactPieces(ManifestTable table) throws IOException {
+        if (table.series().isEmpty()) {
+            return true;
+        }
+        PieceStore pieces = attempt.repository().pieces();
+        PieceStore.Check check = piece -> {
+            control.throwIfStopped();
+            if (!pieces.isUnchanged(piece)) {
+                return Optional.of(piece.name() + " has changed");
+            }
+            return piece.name().writer().equals(attempt.request().id())
+                    ? pieces.findDamage(piece, transferControl)
+                    : Optional.empty();
+        };
+        List<Callable<Optional<String>>> checks = new ArrayList<>();
+        table.shards().forEach(shard -> checks.add(() -> pieces.findDamage(shard, check)));
+        return new ShardThreads("verify", attempt.context().parallelShards())
+                .runIo(checks).stream().allMatch(Optional::isEmpty);
     }
 
     private Optional<StoredObject> findIntact(BackupFile file) throws IOException {

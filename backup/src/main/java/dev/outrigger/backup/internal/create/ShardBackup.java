@@ -8,19 +8,24 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ShardPieces;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.pieces.PieceWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoreException.Kind;
+import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 
@@ -47,6 +52,9 @@ public final class ShardBackup {
         void written(ListedShard shard, ManifestShard entry, StoredObject stored) throws Exception;
     }
 
+    /** A shard, and where it goes. */
+    private record Target(ArchiveHeader header, ListedShard shard, ObjectName name, Listener listener) {}
+
     public ShardBackup(
             BackupContext context,
             BackupRepository repository,
@@ -64,10 +72,16 @@ public final class ShardBackup {
     /**
      * Writes shards, which are all that remains of the job's phase. If there are several, each is compressed by one thread.
      *
+     * @param bases present if the backup is incremental
      * @throws StoreException if the store failed
      * @throws Exception if the host failed
      */
-    public void writeAll(TableName table, List<ListedShard> shards, BackupNames names, Listener listener)
+    public void writeAll(
+            TableName table,
+            List<ListedShard> shards,
+            BackupNames names,
+            Optional<SeriesBases> bases,
+            Listener listener)
             throws Exception {
         control.remaining(shards.stream().mapToLong(ListedShard::bytes).sum(), shards.size());
         ShardArchiveWriter writer = new ShardArchiveWriter(
@@ -77,7 +91,12 @@ public final class ShardBackup {
         List<Callable<Boolean>> work = new ArrayList<>();
         for (ListedShard shard : shards) {
             work.add(() -> {
-                write(writer, table, shard, names.shard(table, shard.id()), listener);
+                Target target = new Target(header(table, shard), shard, names.shard(table, shard.id()), listener);
+                if (bases.isPresent()) {
+                    writePieces(writer, target, names.id(), bases.get());
+                } else {
+                    writeArchive(writer, target);
+                }
                 return true;
             });
         }
@@ -86,39 +105,79 @@ public final class ShardBackup {
         new ShardThreads("backup", compressors > 1 ? compressors + 1 : compressors).run(work);
     }
 
-    private void write(
-            ShardArchiveWriter writer, TableName table, ListedShard shard, ObjectName name, Listener listener)
-            throws Exception {
-        ArchiveHeader header = new ArchiveHeader(
+    private ArchiveHeader header(TableName table, ListedShard shard) {
+        return new ArchiveHeader(
                 context.product().name(),
                 context.product().version(),
                 createdAt,
                 context.nodeId(),
                 table,
                 shard.description());
-        try (ObjectSink sink = createSink(name, shard.files())) {
+    }
+
+    private void writeArchive(ShardArchiveWriter writer, Target target) throws Exception {
+        try (ObjectSink sink = createSink(target.name(), target.shard().files())) {
             ArchiveSummary summary;
             try {
-                summary = writer.write(sink, header, shard.files());
+                summary = writer.write(sink, target.header(), target.shard().files());
             } finally {
                 compressing.release();
             }
-            listener.beforeCommit(name);
-            StoredObject stored = sink.commit();
-            writtenObjects.add(stored);
-            if (stored.bytes() != summary.bytes()) {
-                throw new StoreException(
-                        Kind.DAMAGED,
-                        "file: " + name + " has " + stored.bytes() + " bytes at the location (expected: "
-                                + summary.bytes() + ", which were written)");
-            }
-            control.shardDone();
-            listener.written(
-                    shard,
-                    ManifestShard.of(
-                            header.shard(), name, summary, repository.files().recipients(), context.nodeId()),
-                    stored);
+            commit(sink, target, summary, Optional.empty());
         }
+    }
+
+    private void writePieces(ShardArchiveWriter writer, Target target, BackupId backup, SeriesBases bases)
+            throws Exception {
+        try (PieceWriter run = new PieceWriter(
+                context,
+                repository.pieces(),
+                bases.series(),
+                backup,
+                repository.files().recipients())) {
+            ArchiveSummary summary;
+            compressing.acquire();
+            try {
+                Optional<ManifestShard> base =
+                        bases.of(target.header().table(), target.shard().id());
+                summary = run.write(
+                        base,
+                        control,
+                        ShardArchiveWriter.tarBytes(target.shard().files()),
+                        sink -> writer.write(
+                                sink, target.header(), target.shard().files()));
+            } finally {
+                compressing.release();
+            }
+            boolean isListed = false;
+            try (ObjectSink sink = repository.createArchive(target.name(), summary.bytes())) {
+                run.writeList(sink);
+                commit(sink, target, summary, Optional.of(run.pieces()));
+                isListed = true;
+            } catch (StoreFullException e) {
+                if (!isListed) {
+                    run.discard(e);
+                }
+                throw e;
+            }
+        }
+    }
+
+    private void commit(ObjectSink sink, Target target, ArchiveSummary summary, Optional<ShardPieces> pieces)
+            throws Exception {
+        target.listener().beforeCommit(target.name());
+        StoredObject stored = sink.commit();
+        writtenObjects.add(stored);
+        stored.requireBytes(summary.bytes());
+        control.shardDone();
+        ManifestShard entry = ManifestShard.of(
+                target.header().shard(),
+                target.name(),
+                summary,
+                repository.files().recipients(),
+                context.nodeId(),
+                pieces);
+        target.listener().written(target.shard(), entry, stored);
     }
 
     /** Waits until the shard may be compressed: an unfinished file that nobody writes would look like that of a dead process. */

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.names.RepositoryFile.BackupRecordName;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
@@ -35,6 +36,8 @@ import java.util.function.Function;
  *   manifest ──begin──► tombstone, same files ──finish──► files removed ──► lock of its writer removed ──► tombstone without files
  *              one write: the backup is deleted
  * </pre>
+ *
+ * <p>A {@link Sweep} then removes the pieces that no other backup needs. If the process dies before it, the next garbage collection does.
  *
  * <p>A backup that is being restored is not deleted: see {@link BackupMarkers}.
  *
@@ -134,10 +137,10 @@ public final class BackupDeletion {
                 context.clock().instant());
     }
 
-    /** Counts the files that a deletion of a backup would remove. Changes nothing. */
+    /** Counts the files and pieces that a deletion of a backup would remove. Changes nothing. */
     public GcResult dryRun(BackupId id, JobControl control) throws IOException {
         BackupRepository unchanged = repository.dryRun();
-        RemovalReport report = new RemovalReport(unchanged, control);
+        RemovalReport report = new RemovalReport(context, unchanged, control);
         Optional<Manifest> manifest;
         try {
             manifest = repository.manifests().readOrMalformed(id);
@@ -148,7 +151,7 @@ public final class BackupDeletion {
             report.removeFiles(manifest.get());
             report.deleted(id);
         }
-        return report.result(0);
+        return report.finish(0);
     }
 
     /** Returns false if the backup is deleted, but not all its files are removed. */
@@ -184,12 +187,17 @@ public final class BackupDeletion {
      * @throws IOException if the store fails; the next call continues
      */
     public GcResult finish(BackupId id, JobControl control) throws IOException {
-        return finish(List.of(id), control);
+        return finish(List.of(id), Optional.empty(), control);
     }
 
-    /** Does the same for several backups. */
-    public GcResult finish(List<BackupId> ids, JobControl control) throws IOException {
-        RemovalReport report = new RemovalReport(repository, control);
+    /**
+     * Does the same for several backups.
+     *
+     * @param series is swept even if none of them is in it
+     */
+    public GcResult finish(List<BackupId> ids, Optional<SeriesId> series, JobControl control) throws IOException {
+        RemovalReport report = new RemovalReport(context, repository, control);
+        series.ifPresent(report::alsoSweep);
         for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
             List<BackupId> withoutFiles = new ArrayList<>();
             for (BackupId id : ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE))) {
@@ -199,7 +207,7 @@ public final class BackupDeletion {
             }
             finish(withoutFiles, report);
         }
-        return report.result(0);
+        return report.finish(0);
     }
 
     /** Returns whether the backup is deleted, and its files are removed now. */
@@ -210,7 +218,7 @@ public final class BackupDeletion {
                     .readOrMalformed(id)
                     .filter(manifest -> manifest.status() == ManifestStatus.DELETING);
             if (tombstone.isPresent()) {
-                control.phase("removing " + id.clientId(), tombstone.get().sizeBytes(), 0);
+                control.phase("removing " + id.clientId(), tombstone.get().fileBytes(), 0);
                 report.removeFiles(tombstone.get());
             }
             return tombstone.isPresent();

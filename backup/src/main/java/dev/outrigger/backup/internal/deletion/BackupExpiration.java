@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -46,6 +47,7 @@ public final class BackupExpiration {
     private final BackupRepository repository;
     private final JobControl control;
     private final BackupTotals remaining = new BackupTotals();
+    private Optional<SeriesId> newestSeries = Optional.empty();
 
     public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
         this.context = context;
@@ -73,6 +75,7 @@ public final class BackupExpiration {
             reportSkipped(e);
             throw e;
         }
+        newestSeries = writerBackups.newestSeries();
         writerBackups.removeUnusedEntries();
         writerBackups.removeExpiredHolds();
         writerBackups.removeUnusedDeclarations(Set.of());
@@ -81,6 +84,11 @@ public final class BackupExpiration {
                 .filter(backup -> !deleted.contains(backup.id()))
                 .forEach(backup -> remaining.add(context.writer(), backup));
         return deleted;
+    }
+
+    /** Returns the series of the writer's newest incremental backup, after a rule was applied. Attempts at it may have left pieces. */
+    public Optional<SeriesId> newestSeries() {
+        return newestSeries;
     }
 
     /** Returns number and size of the backups of this node's writer that a rule has kept. */

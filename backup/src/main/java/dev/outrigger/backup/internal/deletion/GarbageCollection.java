@@ -133,7 +133,7 @@ public final class GarbageCollection {
 
         private final Optional<BackupId> givenUp;
         private final Set<BackupId> expired;
-        private final RemovalReport report = new RemovalReport(repository, control);
+        private final RemovalReport report = new RemovalReport(context, repository, control);
         private final FileOwners owners =
                 new FileOwners(repository, context.newToken().hashCode());
         private final Set<BackupId> locked = new HashSet<>();
@@ -151,7 +151,8 @@ public final class GarbageCollection {
             finishDeletions();
             repository.forEach(this::removeLeftover);
             report.files().collectUnfinished(owners);
-            return report.result(orphans);
+            report.sweepAll();
+            return report.finish(orphans);
         }
 
         /** Ignores objects that are neither a lock nor a manifest. The name of a lock is less than that of the manifest, so it comes first. */

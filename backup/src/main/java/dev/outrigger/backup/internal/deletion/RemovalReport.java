@@ -1,25 +1,38 @@
 package dev.outrigger.backup.internal.deletion;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
+import dev.outrigger.backup.internal.series.Sweep;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Collects what a deletion or a garbage collection has done. Used by one thread. */
 final class RemovalReport {
 
     private final JobControl control;
     private final FileRemoval files;
+    private final Sweep sweep;
 
     private final List<BackupId> deleted = new ArrayList<>();
     private final List<BackupId> givenUp = new ArrayList<>();
     private final List<BackupId> leftAlone = new ArrayList<>();
 
-    RemovalReport(BackupRepository repository, JobControl control) {
+    /** The series that need a sweep. */
+    private final Set<SeriesId> unswept = new LinkedHashSet<>();
+
+    private boolean sweepsAll;
+
+    RemovalReport(BackupContext context, BackupRepository repository, JobControl control) {
+        this.sweep = new Sweep(context, repository, control);
         this.control = control;
         this.files = repository.removal(control);
     }
@@ -48,10 +61,42 @@ final class RemovalReport {
     /** Removes the files of a deleted backup. */
     void removeFiles(Manifest tombstone) throws IOException {
         files.collectDeleted(tombstone, reason -> leftAlone(tombstone.id(), reason));
+        tombstone.series().ifPresent(unswept::add);
+        if (tombstone.tables().isEmpty()) { // The manifest was unreadable, so its series is unknown.
+            sweepsAll = true;
+        }
     }
 
-    GcResult result(long orphans) {
+    void alsoSweep(SeriesId series) {
+        unswept.add(series);
+    }
+
+    void sweepAll() {
+        sweepsAll = true;
+    }
+
+    /** Sweeps once, after all files are removed: a dry run would count a piece in each sweep. */
+    private void sweep() throws IOException {
+        Set<BackupId> gone = new HashSet<>(deleted);
+        gone.addAll(givenUp);
+        if (sweepsAll) {
+            sweep.runAll(gone);
+        } else {
+            sweep.run(unswept, gone);
+        }
+    }
+
+    /** Removes the pieces that the deleted backups do not need any more, and returns what was done. */
+    GcResult finish(long orphans) throws IOException {
+        sweep();
         return new GcResult(
-                deleted, givenUp, leftAlone, files.files(), files.bytes(), files.unfinishedWrites(), orphans);
+                deleted,
+                givenUp,
+                leftAlone,
+                files.files() + sweep.files(),
+                files.bytes() + sweep.bytes(),
+                files.unfinishedWrites() + sweep.unfinishedWrites(),
+                orphans + sweep.orphans(),
+                sweep.keptBytes());
     }
 }

@@ -34,7 +34,7 @@ public final class DamageReporter implements DamageListener {
         try (BackupRepository repository = repositories.open(location)) {
             new BackupVerifier(context, repository, JobControl.NONE)
                     .recordDamage(backup, file.name(), reason)
-                    .ifPresent(result -> metrics.at(location).recordDamage(result));
+                    .forEach(metrics.at(location)::recordDamage);
         } catch (IOException | RejectedRequestException | RuntimeException e) {
             LOG.warn("Backup {}: file {} is damaged, which could not be stored: {}", backup, file.name(), reason, e);
         }

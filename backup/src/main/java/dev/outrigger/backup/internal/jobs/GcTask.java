@@ -64,7 +64,7 @@ public final class GcTask extends MaintenanceTask {
                 && lastCollection != null
                 && services.nanoTime().getAsLong() - lastCollection < INTERVAL.toNanos()) {
             summary.recordBackups(context.writer(), expiration.remaining());
-            collected = new BackupDeletion(context, repository).finish(expired, control);
+            collected = new BackupDeletion(context, repository).finish(expired, expiration.newestSeries(), control);
             maintenance.lastCollections.put(request.location(), lastCollection);
         } else {
             collected = collect(expired, repository);

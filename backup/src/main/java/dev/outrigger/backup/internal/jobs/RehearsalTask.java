@@ -211,8 +211,10 @@ public final class RehearsalTask extends MaintenanceTask {
     }
 
     private TaskResult read(Manifest backup, BackupVerifier verifier) throws IOException, RejectedRequestException {
-        VerificationResult result = verifier.verify(backup.id()).result();
+        BackupVerifier.Verified verified = verifier.verify(backup.id());
+        VerificationResult result = verified.result();
         summary.recordVerified(result);
+        verified.others().forEach(summary::recordDamage);
         if (!result.isFine()) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,

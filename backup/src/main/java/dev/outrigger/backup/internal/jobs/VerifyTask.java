@@ -49,7 +49,7 @@ public final class VerifyTask extends MaintenanceTask {
         BackupVerifier verifier = new BackupVerifier(context, repository, control);
         verifier.announceTotal(List.of(backup));
         BackupVerifier.Verified verified = verifier.verify(backup);
-        summary.recordVerified(verified.result());
+        record(verified);
         return TaskResult.of(json -> {
             verified.result().write(json, MAX_FINDINGS);
             json.field("stored", verified.stored());
@@ -64,11 +64,16 @@ public final class VerifyTask extends MaintenanceTask {
             return TaskResult.of(json -> write(json, result));
         } finally {
             // Also after a failure of the store: to the next attempt this damage is not new.
-            verified.forEach(backup -> summary.recordVerified(backup.result()));
+            verified.forEach(this::record);
             if (verified.stream().anyMatch(BackupVerifier.Verified::newDamage)) {
                 JobServices.followUp(request.location(), repair);
             }
         }
+    }
+
+    private void record(BackupVerifier.Verified verified) {
+        summary.recordVerified(verified.result());
+        verified.others().forEach(summary::recordDamage);
     }
 
     private static void write(JsonWriter json, Scrub.Result result) {

@@ -1,10 +1,17 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.archive.tar.Digests;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
 import java.util.Optional;
 
 /**
@@ -16,6 +23,8 @@ import java.util.Optional;
  * @param recipients to which the file is encrypted; a document names them once for all its files
  */
 public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients recipients) {
+
+    private static final int CHUNK_BYTES = 1 << 18;
 
     /** @throws IllegalArgumentException if the length is negative */
     public BackupFile {
@@ -46,6 +55,27 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients 
     /** Tells whether what was read is the content of this file. */
     public boolean matches(long readBytes, Sha256 readHash) {
         return readBytes == bytes && readHash.equals(sha256);
+    }
+
+    /** Reads every stored byte, closes the stream, and tells whether that was the content of this file. */
+    public boolean matches(InputStream stored, TransferControl transferControl)
+            throws IOException, InterruptedException {
+        try (stored) {
+            MessageDigest hash = Digests.sha256();
+            long total = 0;
+            byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, bytes) + 1];
+            for (int n = stored.readNBytes(chunk, 0, chunk.length);
+                    n > 0;
+                    n = stored.readNBytes(chunk, 0, chunk.length)) {
+                transferControl.acquire(n);
+                hash.update(chunk, 0, n);
+                total += n;
+                transferControl.reportTransferred(n);
+            }
+            return matches(total, new Sha256(Digests.hex(hash)));
+        } catch (EOFException e) { // The store gave fewer bytes than the object has.
+            throw StoreException.of(e);
+        }
     }
 
     void write(JsonWriter json) {

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.manifest;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
@@ -12,6 +13,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Encodes and decodes locks. Locks are signed like manifests, because a resumed backup copies entries of its lock into the manifest.
@@ -58,11 +60,15 @@ public final class LockCodec {
         if (table.encrypted()) {
             json.field("encrypted", true);
         }
+        if (table.pieces()) {
+            json.field("pieces", true);
+        }
     }
 
     private static byte[] document(LockRecord lock) {
-        boolean isEncrypted =
-                lock.recipients().encrypt() || lock.tables().stream().anyMatch(LockedTable::encrypted);
+        boolean isSecondFormat = lock.recipients().encrypt()
+                || lock.series().isPresent()
+                || lock.tables().stream().anyMatch(table -> table.encrypted() || table.pieces());
         return JsonWriter.object(json -> {
             json.field("token", lock.token())
                     .field("node_id", lock.nodeId())
@@ -71,7 +77,8 @@ public final class LockCodec {
                     .field("created_at", lock.createdAt())
                     .field("sequence", lock.sequence());
             lock.recipients().write(json);
-            json.objects(isEncrypted ? TABLES_V2 : TABLES, lock.tables(), LockCodec::write)
+            lock.series().ifPresent(series -> series.write(json));
+            json.objects(isSecondFormat ? TABLES_V2 : TABLES, lock.tables(), LockCodec::write)
                     .objects("written", lock.completed(), (fields, table) -> TableEntry.write(fields, "", table));
         });
     }
@@ -93,12 +100,14 @@ public final class LockCodec {
                                 .map(Math::toIntExact)
                                 .toList(),
                         table.optionalString("suffix").orElse(""),
-                        table.optionalBoolean("encrypted").orElse(false)));
+                        table.optionalBoolean("encrypted").orElse(false),
+                        table.optionalBoolean("pieces").orElse(false)));
             }
             Recipients recipients = Recipients.read(json);
+            Optional<SeriesId> series = SeriesId.read(json);
             List<ManifestTable> completed = new ArrayList<>();
             for (JsonObject table : TableEntry.objects(json, "written")) {
-                completed.add(TableEntry.read(table, names.id(), recipients));
+                completed.add(TableEntry.read(table, names.id(), recipients, series));
             }
             return new LockRecord(
                     json.string("token"),
@@ -108,6 +117,7 @@ public final class LockCodec {
                     Instant.parse(json.string("created_at")),
                     json.optionalLong("sequence").orElse(FIRST_SEQUENCE),
                     recipients,
+                    series,
                     tables,
                     completed);
         } catch (JsonFormatException | IllegalArgumentException | ArithmeticException | DateTimeException e) {

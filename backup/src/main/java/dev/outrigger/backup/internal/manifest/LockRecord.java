@@ -3,11 +3,13 @@ package dev.outrigger.backup.internal.manifest;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  * @param createdAt when the backup was requested
  * @param sequence the sequence number of the backup, which stays the same in all attempts
  * @param recipients to which the attempt encrypts, and the complete tables are encrypted
+ * @param series whose pieces the attempt and the complete tables have; empty for a whole backup, and until the series is chosen
  * @param tables the tables of which files may exist
  * @param completed the complete tables among them, as in the manifest
  */
@@ -32,6 +35,7 @@ public record LockRecord(
         Instant createdAt,
         long sequence,
         Recipients recipients,
+        Optional<SeriesId> series,
         List<LockedTable> tables,
         List<ManifestTable> completed) {
 
@@ -44,7 +48,8 @@ public record LockRecord(
             Instant createdAt,
             long sequence,
             Recipients recipients) {
-        return new LockRecord(token, nodeId, bootId, jobId, createdAt, sequence, recipients, List.of(), List.of());
+        return new LockRecord(
+                token, nodeId, bootId, jobId, createdAt, sequence, recipients, Optional.empty(), List.of(), List.of());
     }
 
     /**
@@ -54,15 +59,16 @@ public record LockRecord(
      * @param shards the ids of its shards. None if they were not known yet: then the metadata lists them, and is written first
      * @param suffix of the names of the files, as in {@link BackupNames}
      * @param encrypted whether they are; an earlier attempt may have had other keys
+     * @param pieces whether the shards have lists of pieces; an earlier attempt may have had another policy
      */
-    public record LockedTable(TableName name, List<Integer> shards, String suffix, boolean encrypted) {
+    public record LockedTable(TableName name, List<Integer> shards, String suffix, boolean encrypted, boolean pieces) {
 
         public LockedTable withShards(List<Integer> others) {
-            return new LockedTable(name, others, suffix, encrypted);
+            return new LockedTable(name, others, suffix, encrypted, pieces);
         }
 
         public BackupNames names(BackupId id) {
-            return new BackupNames(id, suffix, encrypted);
+            return new BackupNames(id, suffix, encrypted, pieces);
         }
     }
 
@@ -76,15 +82,30 @@ public record LockRecord(
                 createdAt,
                 sequence,
                 recipients,
+                series,
                 List.copyOf(locked),
                 List.copyOf(written));
     }
 
-    /** Returns this lock as another process or attempt takes it over. If that has other recipients, no table counts as complete. */
+    /** Returns this lock as another process or attempt takes it over. If that has other recipients, series and complete tables do not count. */
     public LockRecord takenOverBy(LockRecord fresh) {
-        List<ManifestTable> usable = recipients.equals(fresh.recipients) ? completed : List.of();
+        boolean isSame = recipients.equals(fresh.recipients);
         return new LockRecord(
-                token, nodeId, fresh.bootId, jobId, createdAt, sequence, fresh.recipients, tables, usable);
+                token,
+                nodeId,
+                fresh.bootId,
+                jobId,
+                createdAt,
+                sequence,
+                fresh.recipients,
+                isSame ? series : Optional.empty(),
+                tables,
+                isSame ? completed : List.of());
+    }
+
+    /** Returns a copy for another series, in which no table counts as complete. */
+    public LockRecord inSeries(Optional<SeriesId> other) {
+        return new LockRecord(token, nodeId, bootId, jobId, createdAt, sequence, recipients, other, tables, List.of());
     }
 
     /** Returns the files of one entry, the metadata last. */

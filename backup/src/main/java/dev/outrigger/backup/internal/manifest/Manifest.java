@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.manifest;
 
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RunId;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.time.Instant;
@@ -45,7 +47,12 @@ public record Manifest(
                 .sorted(Comparator.comparing(ManifestTable::name))
                 .toList();
         requireNoOverflow(tables.stream().mapToLong(ManifestTable::rawBytes));
-        requireNoOverflow(tables.stream().flatMap(ManifestTable::files).mapToLong(BackupFile::bytes));
+        requireNoOverflow(LongStream.concat(
+                tables.stream().flatMap(ManifestTable::files).mapToLong(BackupFile::bytes),
+                pieces(tables).mapToLong(ShardPieces::bytes)));
+        if (pieces(tables).map(ShardPieces::series).distinct().count() > 1) {
+            throw new IllegalArgumentException("series: several (expected: one for all shards)");
+        }
     }
 
     /** Throws if a sum of lengths overflows. The lengths are untrusted input. */
@@ -78,7 +85,21 @@ public record Manifest(
         return files().findFirst().map(BackupFile::recipients).orElse(Recipients.NONE);
     }
 
-    /** Returns all files except the manifest. */
+    /** Returns the series of an incremental backup; empty for others, and for a tombstone without files. */
+    public Optional<SeriesId> series() {
+        return pieces(tables).findFirst().map(ShardPieces::series);
+    }
+
+    /** Returns the runs of which the backup has a piece. */
+    public Stream<RunId> runs() {
+        return pieces(tables).flatMap(pieces -> pieces.runs().stream());
+    }
+
+    private static Stream<ShardPieces> pieces(List<ManifestTable> tables) {
+        return tables.stream().flatMap(table -> table.shards().stream()).flatMap(shard -> shard.pieces().stream());
+    }
+
+    /** Returns all files except the manifest. Pieces are not files of a backup, since others share them. */
     public Stream<BackupFile> files() {
         return tables.stream().flatMap(ManifestTable::files);
     }
@@ -93,8 +114,18 @@ public record Manifest(
         return tables.stream().mapToInt(table -> table.shards().size()).sum();
     }
 
-    /** Returns the total length of the files in bytes. */
+    /** Returns how many bytes a restore downloads: files and pieces. */
     public long sizeBytes() {
+        return fileBytes() + pieces(tables).mapToLong(ShardPieces::bytes).sum();
+    }
+
+    /** Returns how many of them were written for this backup. */
+    public long addedBytes() {
+        return fileBytes() + pieces(tables).mapToLong(ShardPieces::addedBytes).sum();
+    }
+
+    /** Returns the total length of the files in bytes. */
+    public long fileBytes() {
         return files().mapToLong(BackupFile::bytes).sum();
     }
 }

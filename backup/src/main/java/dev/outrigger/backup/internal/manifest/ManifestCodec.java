@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BadManifestException.Kind;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.json.JsonFormatException;
@@ -14,6 +15,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +35,7 @@ public class ManifestCodec {
     /** The version of a backup that every release can read. */
     private static final int FIRST_FORMAT = 1;
 
-    /** Adds {@code recipients}. Only a manifest that needs this version has it. */
+    /** Adds {@code recipients} and {@code series}. Only a manifest that needs this version has it. */
     private static final int FORMAT = 2;
 
     private static final String SIGNATURE = "signature";
@@ -56,13 +58,14 @@ public class ManifestCodec {
     }
 
     private static void write(JsonWriter json, Manifest manifest) {
-        int format = manifest.recipients().encrypt() ? FORMAT : FIRST_FORMAT;
+        int format = manifest.recipients().encrypt() || manifest.series().isPresent() ? FORMAT : FIRST_FORMAT;
         json.field("format_version", format)
                 .field("min_reader_version", format)
                 .field("backup_id", manifest.id().clientId())
                 .field("timestamp", manifest.timestamp());
         manifest.origin().ifPresent(origin -> origin.write(json));
         manifest.recipients().write(json);
+        manifest.series().ifPresent(series -> series.write(json));
         manifest.lockedUntil().ifPresent(until -> json.field("locked_until", until));
         json.field("product", manifest.product().name())
                 .field(manifest.product().versionField(), manifest.product().version())
@@ -114,8 +117,9 @@ public class ManifestCodec {
         List<ManifestTable> tables = new ArrayList<>();
         String location = "";
         Recipients recipients = Recipients.read(json);
+        Optional<SeriesId> series = SeriesId.read(json);
         for (JsonObject table : TableEntry.objects(json, "tables")) {
-            tables.add(TableEntry.read(table, id, recipients));
+            tables.add(TableEntry.read(table, id, recipients, series));
             location = table.string("backup_location");
         }
         requireDistinct(tables);

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
@@ -17,12 +18,20 @@ import java.util.Optional;
  *
  * @param id of the shard
  * @param name of the shard, if it has one; an invalid name is dropped
- * @param file the archive of the shard
+ * @param file the archive of the shard, or its list of pieces
  * @param rawBytes the uncompressed length of the archive
  * @param entries the number of files in the archive
  * @param node the node that wrote the archive
+ * @param pieces present if the backup is incremental
  */
-public record ManifestShard(int id, Optional<String> name, BackupFile file, long rawBytes, long entries, String node) {
+public record ManifestShard(
+        int id,
+        Optional<String> name,
+        BackupFile file,
+        long rawBytes,
+        long entries,
+        String node,
+        Optional<ShardPieces> pieces) {
 
     /** @throws IllegalArgumentException if a number is negative */
     public ManifestShard {
@@ -40,9 +49,19 @@ public record ManifestShard(int id, Optional<String> name, BackupFile file, long
 
     /** Returns the entry of a shard that was just written. */
     public static ManifestShard of(
-            ShardDescription shard, ObjectName name, ArchiveSummary archive, Recipients recipients, String node) {
+            ShardDescription shard,
+            ObjectName name,
+            ArchiveSummary archive,
+            Recipients recipients,
+            String node,
+            Optional<ShardPieces> pieces) {
         BackupFile file = new BackupFile(name, archive.bytes(), new Sha256(archive.sha256()), recipients);
-        return new ManifestShard(shard.id(), shard.name(), file, archive.rawBytes(), archive.entries(), node);
+        return new ManifestShard(shard.id(), shard.name(), file, archive.rawBytes(), archive.entries(), node, pieces);
+    }
+
+    /** Returns how many bytes a restore of the shard downloads. */
+    public long sizeBytes() {
+        return Math.addExact(file.bytes(), pieces.map(ShardPieces::bytes).orElse(0L));
     }
 
     /** Returns what a reader must find in the archive. */
@@ -56,11 +75,13 @@ public record ManifestShard(int id, Optional<String> name, BackupFile file, long
         name.ifPresent(text -> json.field("name", text));
         file.write(json);
         json.field("raw_bytes", rawBytes).field("entries", entries).field("node", node);
+        pieces.ifPresent(known -> known.write(json));
     }
 
     /** Reads what {@link #write} has written. Takes only the suffix from the name of the file, so it is always one of this backup and shard. */
-    public static ManifestShard read(JsonObject json, BackupId backup, Recipients recipients, TableName table) {
-        BackupNames names = new BackupNames(backup, recipients);
+    public static ManifestShard read(
+            JsonObject json, BackupId backup, Recipients recipients, Optional<SeriesId> series, TableName table) {
+        BackupNames names = new BackupNames(backup, recipients, series);
         int id = Math.toIntExact(json.longValue("id"));
         ObjectName file = json.optionalString("file")
                 .map(names::withSuffixOf)
@@ -72,6 +93,7 @@ public record ManifestShard(int id, Optional<String> name, BackupFile file, long
                 BackupFile.read(json, file, recipients),
                 json.longValue("raw_bytes"),
                 json.longValue("entries"),
-                json.string("node"));
+                json.string("node"),
+                series.map(known -> ShardPieces.read(json, known)));
     }
 }

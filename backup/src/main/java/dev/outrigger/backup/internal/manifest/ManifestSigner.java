@@ -3,12 +3,14 @@ package dev.outrigger.backup.internal.manifest;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.outrigger.backup.internal.manifest.BadManifestException.Kind;
+import dev.outrigger.backup.internal.names.SeriesId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
 
 /**
  * Signs manifests, and verifies their signatures.
@@ -58,6 +60,15 @@ public class ManifestSigner {
     /** Returns a signer that accepts only what this one signs, if this one has a key and accepts more. */
     public Optional<ManifestSigner> strict() {
         return key.filter(any -> unsignedAccepted || !alsoAccepted.isEmpty()).map(ManifestSigner::with);
+    }
+
+    /**
+     * Returns the function that identifies the pieces of a series by their content. Its key is derived, so that the signing key never hashes
+     * data of the host, which could have the form of a manifest.
+     */
+    public Mac pieceIds(SeriesId series) {
+        byte[] name = series.value().getBytes(US_ASCII);
+        return SigningKey.mac(key.map(own -> own.derive("piece-id " + series)).orElse(name));
     }
 
     /** Returns a codec that signs manifests and verifies their signatures. */

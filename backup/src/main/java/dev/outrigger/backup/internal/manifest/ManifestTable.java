@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.manifest;
 
 import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.List;
@@ -58,7 +59,12 @@ public record ManifestTable(
         return metadata.map(BackupFile::recipients).orElse(Recipients.NONE);
     }
 
-    /** Returns all files of the table. */
+    /** Returns the series whose pieces the shards have; empty if they have archives. */
+    public Optional<SeriesId> series() {
+        return shards.stream().findFirst().flatMap(ManifestShard::pieces).map(ShardPieces::series);
+    }
+
+    /** Returns all files of the table. Pieces are not files of a table, since backups share them. */
     public Stream<BackupFile> files() {
         return Stream.concat(metadata.stream(), shards.stream().map(ManifestShard::file));
     }

@@ -36,11 +36,21 @@ public final class SigningKey {
 
     /** Signs the first bytes of a document. Returns 64 hexadecimal digits. */
     String sign(byte[] document, int length) {
+        Mac mac = mac(key.getEncoded());
+        mac.update(document, 0, length);
+        return HexFormat.of().formatHex(mac.doFinal());
+    }
+
+    /** Returns another key, for a purpose. */
+    byte[] derive(String purpose) {
+        return mac(key.getEncoded()).doFinal(purpose.getBytes(US_ASCII));
+    }
+
+    static Mac mac(byte[] secret) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            mac.update(document, 0, length);
-            return HexFormat.of().formatHex(mac.doFinal());
+            mac.init(new SecretKeySpec(secret, ALGORITHM));
+            return mac;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
         }

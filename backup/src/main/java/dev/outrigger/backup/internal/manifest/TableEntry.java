@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.manifest;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
@@ -27,19 +28,20 @@ final class TableEntry {
                 .objects("shards", table.shards(), (fields, shard) -> shard.write(fields));
     }
 
-    static ManifestTable read(JsonObject json, BackupId id, Recipients recipients) throws BadManifestException {
+    static ManifestTable read(JsonObject json, BackupId id, Recipients recipients, Optional<SeriesId> series)
+            throws BadManifestException {
         TableName name = new TableName(json.string("name"));
         List<ManifestShard> shards = new ArrayList<>();
         for (JsonObject shard : objects(json, "shards")) {
-            ManifestShard entry = ManifestShard.read(shard, id, recipients, name);
+            ManifestShard entry = ManifestShard.read(shard, id, recipients, series, name);
             requireName(shard, entry.file());
             shards.add(entry);
         }
         Optional<JsonObject> metadata = json.optionalObject("metadata");
         Optional<BackupFile> file = Optional.empty();
         if (metadata.isPresent()) {
-            BackupNames named =
-                    new BackupNames(id, recipients).withSuffixOf(metadata.get().string("file"));
+            BackupNames named = new BackupNames(id, recipients, series)
+                    .withSuffixOf(metadata.get().string("file"));
             file = Optional.of(BackupFile.read(metadata.get(), named.metadata(name), recipients));
             requireName(metadata.get(), file.get());
         }

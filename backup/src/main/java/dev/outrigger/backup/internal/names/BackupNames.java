@@ -16,11 +16,13 @@ import java.util.regex.Pattern;
  *
  * @param id of the backup
  * @param suffix of the names of data files; empty, or random if the names without it may have been used: {@code ~k3x9q1}
- * @param encrypted whether the names of data files end with {@code .age}
+ * @param encrypted whether the names of archives and metadata end with {@code .age}
+ * @param pieces whether each shard has a list of pieces in place of an archive
  */
-public record BackupNames(BackupId id, String suffix, boolean encrypted) {
+public record BackupNames(BackupId id, String suffix, boolean encrypted, boolean pieces) {
 
     static final String ENCRYPTED = ".age";
+    static final String LIST = ".pieces";
 
     private static final String MANIFEST_SUFFIX = "-cluster-metadata.json";
     private static final String LOCK_SUFFIX = "-cluster-inprogress.json";
@@ -31,7 +33,7 @@ public record BackupNames(BackupId id, String suffix, boolean encrypted) {
     private static final Pattern SUFFIX_PATTERN = Pattern.compile(SUFFIX);
 
     private static final Pattern DATA_FILE =
-            Pattern.compile(".*?" + SUFFIX + "(\\.tar\\.zst|-metadata\\.json)(\\.age)?");
+            Pattern.compile(".*?" + SUFFIX + "(\\.tar\\.zst|\\.pieces|-metadata\\.json)(\\.age)?");
 
     /** @throws IllegalArgumentException if the suffix is malformed */
     public BackupNames {
@@ -42,16 +44,16 @@ public record BackupNames(BackupId id, String suffix, boolean encrypted) {
 
     /** Returns the names without a suffix, of files that are not encrypted. */
     public BackupNames(BackupId id) {
-        this(id, "", false);
+        this(id, "", false, false);
     }
 
-    /** Returns the names without a suffix, of files for some recipients. */
-    public BackupNames(BackupId id, Recipients recipients) {
-        this(id, "", recipients.encrypt());
+    /** Returns the names without a suffix, of files for some recipients, in a series or in none. */
+    public BackupNames(BackupId id, Recipients recipients, Optional<SeriesId> series) {
+        this(id, "", recipients.encrypt(), series.isPresent());
     }
 
     public BackupNames withSuffix(String other) {
-        return new BackupNames(id, other, encrypted);
+        return new BackupNames(id, other, encrypted, pieces);
     }
 
     /** Returns the names with the suffix that the name of a data file has. */
@@ -103,9 +105,10 @@ public record BackupNames(BackupId id, String suffix, boolean encrypted) {
         return new ObjectName(table.encoded() + "-" + id + suffix + "-metadata.json" + extension());
     }
 
-    /** Returns the name of a shard's archive. */
+    /** Returns the name of a shard's archive, or of its list of pieces, which is never encrypted. */
     public ObjectName shard(TableName table, int shard) {
-        return new ObjectName("shard-" + shard + "-" + table.encoded() + "-" + id + suffix + ".tar.zst" + extension());
+        return new ObjectName("shard-" + shard + "-" + table.encoded() + "-" + id + suffix
+                + (pieces ? LIST : ".tar.zst" + extension()));
     }
 
     private String extension() {

@@ -9,14 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of an archive or of a table's metadata. The name does not tell which backup owns the file: {@code shard-0-a-b-c.tar.zst} can
+ * The name of an archive, a list of pieces, or a table's metadata. The name does not tell which backup owns the file: {@code shard-0-a-b-c.tar.zst} can
  * belong to table {@code a-b} in backup {@code c}, or to table {@code a} in backup {@code b-c}.
  *
  * @param stem table and backup id, separated by a dash
  */
 public record DataFileName(ObjectName file, String stem) implements RepositoryFile {
 
-    private static final Pattern ARCHIVE = Pattern.compile("shard-[0-9]+-(.+)\\.tar\\.zst");
+    private static final Pattern ARCHIVE = Pattern.compile("shard-[0-9]+-(.+)(\\.tar\\.zst|\\.pieces)");
     private static final Pattern METADATA = Pattern.compile("(.+)-metadata\\.json");
 
     /** Parses the name of an archive or of a table's metadata; empty for other files. */
@@ -24,7 +24,7 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
         String text = name.value().endsWith(BackupNames.ENCRYPTED)
                 ? name.value().substring(0, name.value().length() - BackupNames.ENCRYPTED.length())
                 : name.value();
-        if (text.endsWith(".tar.zst")) {
+        if (text.endsWith(".tar.zst") || name.value().endsWith(BackupNames.LIST)) {
             Matcher archive = ARCHIVE.matcher(text);
             return archive.matches() ? Optional.of(of(name, archive)) : Optional.empty();
         }
@@ -43,7 +43,7 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
     }
 
     /**
-     * What the name of an encrypted archive tells.
+     * What the name of an archive or of a list of pieces tells, if its backup is encrypted.
      *
      * @param metadata the name of the metadata that the same attempt has written for the table
      */
@@ -52,7 +52,8 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
         /** How these names begin. */
         public static final String PREFIX = "shard-";
 
-        private static final Pattern NAME = Pattern.compile(PREFIX + "([0-9]{1,10})-(.+)\\.tar\\.zst\\.age");
+        private static final Pattern NAME =
+                Pattern.compile(PREFIX + "([0-9]{1,10})-(.+)(\\.tar\\.zst\\.age|\\.pieces)");
 
         /** Parses a name; empty for other files. */
         public static Optional<EncryptedArchive> of(ObjectName name) {

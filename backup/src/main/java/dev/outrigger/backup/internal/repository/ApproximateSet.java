@@ -5,7 +5,7 @@ package dev.outrigger.backup.internal.repository;
  * misses one. Stores a hash of each name. If there are more than half a million, the set
  * stores every second one only, then every fourth, and so on; of the others it does not know whether it contains them. Used by one thread.
  */
-final class ApproximateSet {
+public final class ApproximateSet {
 
     private static final int MAX_SLOTS = 1 << 20;
     private static final long EMPTY = 0;
@@ -18,11 +18,11 @@ final class ApproximateSet {
     private long skipped;
 
     /** @param seed decides which names are left out if there are too many */
-    ApproximateSet(long seed) {
+    public ApproximateSet(long seed) {
         this.seed = seed;
     }
 
-    void add(String name) {
+    public void add(String name) {
         add(hash(name));
     }
 
@@ -41,7 +41,7 @@ final class ApproximateSet {
     }
 
     /** Returns false only if the name was certainly not added. */
-    boolean mayContain(String name) {
+    public boolean mayContain(String name) {
         long hash = hash(name);
         return (hash & skipped) != 0 || slots[slotOf(hash)] != EMPTY;
     }

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
@@ -87,6 +88,15 @@ public final class BackupRepository implements AutoCloseable {
 
     public StoredManifests manifests() {
         return new StoredManifests(store, signer);
+    }
+
+    /** Returns the manifests that this node could have signed itself. What it copies from one of them gets its signature. */
+    public StoredManifests ownManifests() {
+        return new StoredManifests(store, signer.strict().orElse(signer));
+    }
+
+    public PieceStore pieces() throws IOException {
+        return new PieceStore(store, signer);
     }
 
     public DataFiles files() {
@@ -190,7 +200,17 @@ public final class BackupRepository implements AutoCloseable {
     private static <T> List<T> lookUp(List<ObjectName> names, Lookup<T> lookup, int parallelShards) throws IOException {
         List<Callable<T>> requests = new ArrayList<>();
         names.forEach(name -> requests.add(() -> lookup.of(name)));
-        return new ShardThreads("lookup", parallelShards <= 1 ? 0 : MAX_LOOKUPS).runIo(requests);
+        return requestThreads("lookup", parallelShards).runIo(requests);
+    }
+
+    /** Returns the threads for many small requests; none for a node that processes one shard at a time. */
+    public static ShardThreads requestThreads(String name, int parallelShards) {
+        return new ShardThreads(name, parallelShards <= 1 ? 0 : MAX_LOOKUPS);
+    }
+
+    /** Tells until when the store protects a file, if it exists and is locked. */
+    public Optional<Instant> lockedUntil(RepositoryFile file) throws IOException {
+        return store.protection(file.file()).flatMap(Protection::lockedUntil);
     }
 
     /** Returns when a file was written, by the clock of the store, if it exists. */

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
@@ -23,6 +24,12 @@ public record DamagedFile(ObjectName file, Optional<String> shardName, FileState
 
     public static DamagedFile corrupt(ObjectName file, String reason) {
         return new DamagedFile(file, Optional.empty(), FileState.CORRUPT, reason);
+    }
+
+    /** Returns a file that exists. If it is the list of a missing piece, that counts as a missing file. */
+    public static DamagedFile of(ObjectName file, String reason) {
+        return new DamagedFile(
+                file, Optional.empty(), Piece.isMissing(reason) ? FileState.MISSING : FileState.CORRUPT, reason);
     }
 
     public DamagedFile withShardName(Optional<String> newName) {

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.archive.TransferControl;
-import dev.outrigger.backup.internal.archive.tar.Digests;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.encryption.Encryption;
@@ -17,13 +16,10 @@ import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.ByteArrayInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -36,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  * change in between. That is why a missing key never looks like damage, and each failure to decrypt is damage.
  */
 public final class DataFiles {
-
-    private static final int CHUNK_BYTES = 1 << 18;
 
     /** More than age adds to the largest metadata. */
     private static final int MAX_ENCRYPTION_BYTES = 64 << 10;
@@ -153,22 +147,6 @@ public final class DataFiles {
     public boolean matchesHash(BackupFile file, TransferControl transferControl)
             throws IOException, InterruptedException {
         Optional<InputStream> found = store.read(file.name());
-        if (found.isEmpty()) {
-            return false;
-        }
-        try (InputStream in = found.get()) {
-            MessageDigest hash = Digests.sha256();
-            long bytes = 0;
-            byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, file.bytes() + 1)];
-            for (int n = in.readNBytes(chunk, 0, chunk.length); n > 0; n = in.readNBytes(chunk, 0, chunk.length)) {
-                transferControl.acquire(n);
-                hash.update(chunk, 0, n);
-                bytes += n;
-                transferControl.reportTransferred(n);
-            }
-            return file.matches(bytes, new Sha256(Digests.hex(hash)));
-        } catch (EOFException e) { // The store gave fewer bytes than the object has.
-            throw StoreException.of(e);
-        }
+        return found.isPresent() && file.matches(found.get(), transferControl);
     }
 }

@@ -4,6 +4,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.ObjectStore.Protection;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -74,6 +75,11 @@ final class DryRunStore extends ReadingStore {
     @Override
     public Optional<Protection> protection(ObjectName name) throws IOException {
         return isDeleted(name) ? Optional.empty() : store.protection(name);
+    }
+
+    @Override
+    public ObjectStore pieces() throws IOException {
+        return new DryRunStore(store.pieces());
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.ObjectStore.Protection;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 
 /** A store that passes reads on to another one. A subclass decides what happens instead of each write. */
 public abstract class ReadingStore implements ObjectStore {
@@ -66,6 +68,11 @@ public abstract class ReadingStore implements ObjectStore {
     @Override
     public List<Location> children(int limit) throws IOException {
         return store.children(limit);
+    }
+
+    @Override
+    public Semaphore openAhead() {
+        return store.openAhead();
     }
 
     @Override

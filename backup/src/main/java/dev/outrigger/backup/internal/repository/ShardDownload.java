@@ -9,9 +9,9 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.pieces.PieceInput;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -46,22 +46,48 @@ public final class ShardDownload {
      */
     public void fetch(TableName table, ManifestShard shard, ArchiveDestination destination)
             throws IOException, InterruptedException, BadManifestException {
-        ObjectName name = shard.file().name();
         UnaryOperator<InputStream> decryption = repository.files().decryption(shard.file());
-        try (InputStream in =
-                repository.read(shard.file()).orElseThrow(() -> new BadManifestException(BackupFile.missing(name)))) {
-            ArchiveHeader header =
-                    ShardArchiveReader.read(in, decryption, shard.summary(), destination, transferControl);
+        try {
+            ArchiveHeader header = shard.pieces().isPresent()
+                    ? readPieces(shard, decryption, destination)
+                    : readArchive(shard, decryption, destination);
             if (header.shard().id() != shard.id() || !header.table().equals(table)) {
-                throw new BadManifestException("file: " + name + " holds another shard");
+                throw new BadManifestException("file: " + shard.file().name() + " holds another shard");
             }
-        } catch (CorruptArchiveException e) {
-            throw shard.file().recipients().encrypt()
-                    ? new CorruptArchiveException(DataFiles.undecryptable(shard.file()))
-                    : e;
         } catch (EOFException e) { // Only the store throws this: it gave fewer bytes than the object has.
             throw StoreException.of(e);
         }
         control.shardDone();
+    }
+
+    private ArchiveHeader readArchive(
+            ManifestShard shard, UnaryOperator<InputStream> decryption, ArchiveDestination destination)
+            throws IOException, InterruptedException, BadManifestException {
+        try (InputStream in = repository
+                .read(shard.file())
+                .orElseThrow(() ->
+                        new BadManifestException(BackupFile.missing(shard.file().name())))) {
+            return ShardArchiveReader.read(in, decryption, shard.summary(), destination, transferControl);
+        } catch (CorruptArchiveException e) {
+            throw withoutSecrets(e, shard);
+        }
+    }
+
+    private ArchiveHeader readPieces(
+            ManifestShard shard, UnaryOperator<InputStream> decryption, ArchiveDestination destination)
+            throws IOException, InterruptedException {
+        try (PieceInput in = repository.pieces().open(shard, decryption)) {
+            try {
+                return ShardArchiveReader.read(in, shard.summary(), destination, transferControl);
+            } catch (CorruptArchiveException e) {
+                throw in.findDamagedPiece().map(CorruptArchiveException::new).orElseGet(() -> withoutSecrets(e, shard));
+            }
+        }
+    }
+
+    private static CorruptArchiveException withoutSecrets(CorruptArchiveException damage, ManifestShard shard) {
+        return shard.file().recipients().encrypt()
+                ? new CorruptArchiveException(DataFiles.undecryptable(shard.file()))
+                : damage;
     }
 }

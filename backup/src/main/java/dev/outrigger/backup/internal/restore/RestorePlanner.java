@@ -10,7 +10,9 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.series.Series;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
@@ -66,13 +68,17 @@ public final class RestorePlanner {
         List<ManifestTable> requested = requested(request, manifest);
         requireRenamed(request, requested);
         List<PlannedTable> tables = targets(request, requested);
-        requireFiles(
-                request,
-                tables.stream()
-                        .filter(table -> table.state() == TableState.STAGING)
-                        .flatMap(table ->
-                                manifest.table(table.source()).orElseThrow().files())
-                        .toList());
+        List<ManifestTable> staged = tables.stream()
+                .filter(table -> table.state() == TableState.STAGING)
+                .map(table -> manifest.table(table.source()).orElseThrow())
+                .toList();
+        requireFiles(request, staged.stream().flatMap(ManifestTable::files).toList());
+        if (manifest.series().isPresent()) {
+            requirePieces(
+                    request,
+                    manifest.series().get(),
+                    staged.stream().flatMap(table -> table.shards().stream()).toList());
+        }
         long neededBytes = 0;
         for (PlannedTable table : tables) {
             if (table.state() == TableState.STAGING) {
@@ -108,7 +114,7 @@ public final class RestorePlanner {
             if (table.state() == TableState.STAGING) {
                 for (ManifestShard shard :
                         localShards(manifest.table(table.source()).orElseThrow(), table.target())) {
-                    downloadBytes += shard.file().bytes();
+                    downloadBytes += shard.sizeBytes();
                     restoredBytes += shard.rawBytes();
                 }
                 if (context.target().exists(table.target())) {
@@ -238,6 +244,14 @@ public final class RestorePlanner {
             if (damage.isPresent()) {
                 throw damaged(request, files.get(i), damage.get());
             }
+        }
+    }
+
+    private void requirePieces(RestoreRequest request, SeriesId series, List<ManifestShard> shards)
+            throws IOException, RejectedRequestException {
+        Optional<Series.Damage> damage = new Series(repository, series).findMissing(shards, context.parallelShards());
+        if (damage.isPresent()) {
+            throw damaged(request, damage.get().shard().file(), damage.get().reason());
         }
     }
 

@@ -45,6 +45,14 @@ public record BackupPolicies(List<BackupPolicy> policies) {
         return at(location).flatMap(RetentionRule::of);
     }
 
+    /** Returns how many backups of a rule share their pieces at a location; 0 if they are whole. */
+    public int seriesLength(Location location, RuleName rule) {
+        return at(location)
+                .filter(policy -> policy.rule().equals(rule.value()))
+                .map(policy -> policy.seriesLength().orElse(0))
+                .orElse(0);
+    }
+
     /** Returns the locations that have a policy. */
     public List<Location> locations() {
         List<Location> locations = new ArrayList<>();

@@ -26,7 +26,7 @@ public final class BackupTotals {
         }
     }
 
-    /** The number of backups, and the total length of their files. */
+    /** The number of backups, and the total length of their files. Pieces do not count, since backups share them. */
     public record Total(long backups, long bytes) {
 
         /** Returns the sum. */
@@ -39,7 +39,7 @@ public final class BackupTotals {
         Optional<BackupOrigin> origin = backup.origin();
         add(
                 Group.of(origin.map(BackupOrigin::writer), origin.flatMap(BackupOrigin::rule)),
-                new Total(1, backup.sizeBytes()));
+                new Total(1, backup.fileBytes()));
     }
 
     public void add(WriterName writer, WriterBackup backup) {

@@ -146,7 +146,10 @@ public final class Retention {
                 if (backup.damagedTables().isEmpty() && !good.contains(table)) {
                     reasons.putIfAbsent(
                             backup.id(),
-                            "it may have the last good copy of table " + table + ", since not all its damage is known");
+                            "it may have the last good copy of table " + table
+                                    + (backup.verification().isEmpty()
+                                            ? ", though its series has damage and it is not verified"
+                                            : ", since not all its damage is known"));
                 }
                 if (backup.isGood(table) && good.add(table)) {
                     reasons.putIfAbsent(backup.id(), "it has the last good copy of table " + table);

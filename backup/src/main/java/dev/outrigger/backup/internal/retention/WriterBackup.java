@@ -16,11 +16,12 @@ import java.util.Set;
  * @param id of the backup
  * @param sequence orders the backups of the writer
  * @param rule that may delete the backup; empty if only an operator may
- * @param sizeBytes the total size of its files
+ * @param sizeBytes the total size of its files, without pieces
  * @param tables that the backup has completely, without those that were dropped on purpose
  * @param verification what the last verification found; empty if the backup was never verified
  * @param damagedTables of which a file is known to be damaged; empty if the backup is damaged, and not all its damage is known
  * @param hold the sequence number of the first {@linkplain HoldName hold} that includes the backup
+ * @param suspect whether its series has damage, and no verification has passed it. It may have the damaged piece, and no result that says so
  */
 public record WriterBackup(
         BackupId id,
@@ -30,7 +31,8 @@ public record WriterBackup(
         List<TableName> tables,
         Optional<Outcome> verification,
         Optional<Set<TableName>> damagedTables,
-        Optional<Long> hold) {
+        Optional<Long> hold,
+        boolean suspect) {
 
     public static final Comparator<WriterBackup> NEWEST_FIRST = Comparator.comparingLong(WriterBackup::sequence)
             .thenComparing(WriterBackup::id)
@@ -40,15 +42,16 @@ public record WriterBackup(
     WriterBackup without(Set<TableName> dropped) {
         List<TableName> others =
                 tables.stream().filter(table -> !dropped.contains(table)).toList();
-        return new WriterBackup(id, sequence, rule, sizeBytes, others, verification, damagedTables, hold);
+        return new WriterBackup(id, sequence, rule, sizeBytes, others, verification, damagedTables, hold, suspect);
     }
 
     WriterBackup withHold(Optional<Long> first) {
-        return new WriterBackup(id, sequence, rule, sizeBytes, tables, verification, damagedTables, first);
+        return new WriterBackup(id, sequence, rule, sizeBytes, tables, verification, damagedTables, first, suspect);
     }
 
+    /** Tells whether retention must not count on the backup. */
     boolean isDamaged() {
-        return verification.equals(Optional.of(Outcome.DAMAGED));
+        return suspect || verification.equals(Optional.of(Outcome.DAMAGED));
     }
 
     /** Returns whether no file of a table is known to be damaged. */

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -21,10 +22,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -48,6 +52,15 @@ public final class WriterBackups {
     private final Map<TableName, TableName> tableNames = new ConcurrentHashMap<>();
 
     private final List<IndexEntry> unused = new ArrayList<>();
+
+    /** Whether each series with an unverified backup was marked as damaged when the backups were read. */
+    private final Map<SeriesId, Boolean> marks = new ConcurrentHashMap<>();
+
+    private final NavigableMap<Long, SeriesId> seriesBySequence = new ConcurrentSkipListMap<>();
+
+    /** One such backup of each of these series. */
+    private final Map<SeriesId, BackupId> unverifiedIn = new ConcurrentHashMap<>();
+
     private Optional<DroppedTables> dropped = Optional.empty();
 
     private Optional<Holds> holds = Optional.empty();
@@ -72,6 +85,7 @@ public final class WriterBackups {
      */
     public record Summary(
             Optional<BackupOrigin> origin,
+            Optional<SeriesId> series,
             long sizeBytes,
             List<TableName> tables,
             Optional<Set<TableName>> damagedTables) {}
@@ -158,6 +172,12 @@ public final class WriterBackups {
 
     /** Returns a backup of which somebody has found damage since the backups were read. */
     public Optional<BackupId> damagedSinceRead() throws IOException {
+        for (Map.Entry<SeriesId, BackupId> series : unverifiedIn.entrySet()) {
+            if (!marks.getOrDefault(series.getKey(), false)
+                    && repository.pieces().isDamaged(series.getKey())) {
+                return Optional.of(series.getValue());
+            }
+        }
         return verifications.of(backups.stream().map(WriterBackup::id).collect(Collectors.toSet())).values().stream()
                 .flatMap(List::stream)
                 .filter(name -> name.outcome() == Outcome.DAMAGED)
@@ -181,6 +201,13 @@ public final class WriterBackups {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the series of the newest incremental backup, after the backups were read. */
+    public Optional<SeriesId> newestSeries() {
+        return seriesBySequence.isEmpty()
+                ? Optional.empty()
+                : Optional.of(seriesBySequence.lastEntry().getValue());
     }
 
     /** Returns the backups that have a copy of a table, dropped or not, after they were read. */
@@ -208,7 +235,8 @@ public final class WriterBackups {
                 .toList();
         return Optional.of(new Summary(
                 backup.get().origin(),
-                backup.get().sizeBytes(),
+                backup.get().series(),
+                backup.get().fileBytes(),
                 tables,
                 verifications.damagedTables(tables, results.getOrDefault(id, List.of()))));
     }
@@ -220,13 +248,17 @@ public final class WriterBackups {
                 .isPresent();
     }
 
-    private Optional<WriterBackup> backup(IndexEntry entry, Optional<Summary> stored) {
+    private Optional<WriterBackup> backup(IndexEntry entry, Optional<Summary> stored) throws IOException {
         Optional<Summary> found = stored.filter(isFor(entry));
         if (found.isEmpty()) {
             return Optional.empty();
         }
         Summary summary = found.get();
+        summary.series().ifPresent(series -> seriesBySequence.put(entry.sequence(), series));
         List<VerificationName> own = results.getOrDefault(entry.id(), List.of());
+        boolean suspect = summary.series().isPresent()
+                && own.stream().noneMatch(name -> name.outcome().isFine())
+                && isDamaged(summary.series().get(), entry.id());
         return Optional.of(new WriterBackup(
                 entry.id(),
                 entry.sequence(),
@@ -234,8 +266,17 @@ public final class WriterBackups {
                 summary.sizeBytes(),
                 summary.tables(),
                 own.stream().max(VerificationName.VALIDITY).map(VerificationName::outcome),
-                summary.damagedTables(),
-                Optional.empty()));
+                suspect ? Optional.empty() : summary.damagedTables(),
+                Optional.empty(),
+                suspect));
+    }
+
+    private boolean isDamaged(SeriesId series, BackupId unverified) throws IOException {
+        unverifiedIn.merge(series, unverified, BinaryOperator.minBy(Comparator.naturalOrder()));
+        if (!marks.containsKey(series)) {
+            marks.putIfAbsent(series, repository.pieces().isDamaged(series));
+        }
+        return marks.getOrDefault(series, true);
     }
 
     /** Removes the declarations about dropped tables of which no copy is left. */

@@ -14,11 +14,14 @@ import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +62,10 @@ public final class BackupVerifier {
      * @param result of the verification
      * @param newDamage whether the backup is damaged and no earlier verification has found that
      * @param stored whether the result is stored beside the backup; false if the location cannot be written
+     * @param others the results of other backups that have the same damaged pieces, unless that was known
      */
-    public record Verified(VerificationResult result, boolean newDamage, boolean stored) {}
+    public record Verified(
+            VerificationResult result, boolean newDamage, boolean stored, List<VerificationResult> others) {}
 
     /** Reads the manifests of all backups that the job will verify, so that its progress has a total. Without an answer there is none. */
     public void announceTotal(List<BackupId> ids) throws InterruptedIOException {
@@ -90,7 +95,7 @@ public final class BackupVerifier {
         if (result.isFine() && !standing.isEmpty()) {
             control.log("backup " + id
                     + " has the right hashes, but stays damaged until a node with its key has verified it");
-            return new Verified(standing.values().iterator().next(), false, true);
+            return new Verified(standing.values().iterator().next(), false, true, List.of());
         }
         if (!result.isFine()) {
             logDamage(result);
@@ -98,7 +103,37 @@ public final class BackupVerifier {
         boolean knownBefore = earlier.stream().anyMatch(name -> !name.outcome().isFine());
         List<VerificationName> replaceable =
                 earlier.stream().filter(name -> !standing.containsKey(name)).toList();
-        return new Verified(result, !result.isFine() && !knownBefore, store(result, result.outcome(), replaceable));
+        List<VerificationResult> others = share(result);
+        return new Verified(
+                result, !result.isFine() && !knownBefore, store(result, result.outcome(), replaceable), others);
+    }
+
+    /**
+     * Stores the damage of an incremental backup for the others that it affects, and returns their results.
+     *
+     * @throws IOException if the store fails for the moment. The own result must not be stored then, or nobody would try again
+     */
+    private List<VerificationResult> share(VerificationResult result) throws IOException {
+        List<VerificationResult> others = new ArrayList<>();
+        try {
+            Optional<Manifest> backup =
+                    result.outcome() == Outcome.DAMAGED ? repository.manifests().read(result.id()) : Optional.empty();
+            if (backup.isPresent()) {
+                others.addAll(new SharedDamage(repository).mark(backup.get(), result.findings()));
+            }
+            for (VerificationResult other : others) {
+                logDamage(other);
+                add(other, Outcome.DAMAGED);
+            }
+        } catch (BadManifestException e) {
+            // Each node sees for itself that the manifest is corrupt.
+        } catch (StoreException e) {
+            if (!e.isPermanent() && !(e instanceof StoreFullException)) {
+                throw e;
+            }
+            reportNotStored(result, e);
+        }
+        return others;
     }
 
     /**
@@ -118,22 +153,24 @@ public final class BackupVerifier {
     /**
      * Logs and stores that a file of a backup is missing or corrupt, as a restore has found.
      *
-     * @return the stored result, which has only this file; empty if the backup does not exist any more
+     * @return the stored results, which have only this damage: also those of other backups with the same piece; none if the backup does not exist any more
      * @throws IOException if the store fails
      */
-    public Optional<VerificationResult> recordDamage(BackupId id, ObjectName file, String reason) throws IOException {
+    public List<VerificationResult> recordDamage(BackupId id, ObjectName file, String reason) throws IOException {
         try {
             Optional<Manifest> manifest = repository.manifests().backup(id);
             if (manifest.isEmpty()) {
-                return Optional.empty();
+                return List.of();
             }
             List<DamagedFile> found = List.of(verification.damagedFile(file, reason));
             VerificationResult result = VerificationResult.of(id, manifest.get().token(), found.size(), found);
             logDamage(result);
+            List<VerificationResult> results = share(result);
             store(result, result.outcome(), List.of());
-            return Optional.of(result);
+            results.add(result);
+            return results;
         } catch (BadManifestException e) {
-            return Optional.empty(); // Each node sees for itself that the manifest is corrupt.
+            return List.of(); // Each node sees for itself that the manifest is corrupt.
         }
     }
 
@@ -179,13 +216,7 @@ public final class BackupVerifier {
     private boolean store(VerificationResult result, Outcome outcome, List<VerificationName> earlier)
             throws IOException {
         try {
-            repository
-                    .verifications()
-                    .add(
-                            new VerificationRecord(
-                                    context.clock().instant().truncatedTo(ChronoUnit.MILLIS), context.nodeId(), result),
-                            outcome,
-                            context.random());
+            add(result, outcome);
             repository
                     .records()
                     .remove(earlier.stream()
@@ -195,13 +226,24 @@ public final class BackupVerifier {
         } catch (InterruptedIOException e) {
             throw e;
         } catch (IOException e) {
-            control.log("the result for backup " + result.id() + " could not be stored: " + Repositories.describe(e));
-            LOG.warn(
-                    "The result of the verification of backup {} could not be stored; other nodes do not know it",
-                    result.id(),
-                    e);
+            reportNotStored(result, e);
             return false;
         }
+    }
+
+    private void add(VerificationResult result, Outcome outcome) throws IOException {
+        Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+        repository
+                .verifications()
+                .add(new VerificationRecord(now, context.nodeId(), result), outcome, context.random());
+    }
+
+    private void reportNotStored(VerificationResult result, IOException e) {
+        control.log("the result for backup " + result.id() + " could not be stored: " + Repositories.describe(e));
+        LOG.warn(
+                "The result of the verification of backup {} could not be stored; other nodes do not know it",
+                result.id(),
+                e);
     }
 
     /** Such damage may be in a file that has the right hash. So only a node with a key can tell that it is gone. */

@@ -10,7 +10,9 @@ import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ShardPieces;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.DataFiles;
@@ -169,20 +171,34 @@ public final class Verification {
             throws IOException, InterruptedException {
         BackupFile file = part.file();
         Optional<DamagedFile> damage = checkSize(file, found);
-        if (damage.isEmpty()
-                && !files.matchesHash(file, new TransferControl(throttle, progressOf(part), control::throwIfStopped))) {
-            damage = Optional.of(damagedFile(file.name(), BackupFile.differs(file.name())));
+        Optional<String> reason = damage.isEmpty() ? readStored(part) : Optional.empty();
+        if (reason.isPresent()) {
+            damage = Optional.of(damagedFile(file.name(), reason.get()));
         }
         part.shard().ifPresent(shard -> control.shardDone());
         return damage;
     }
 
+    private Optional<String> readStored(BackupPart part) throws IOException, InterruptedException {
+        TransferControl transfer = new TransferControl(throttle, progressOf(part), control::throwIfStopped);
+        if (part.shard().flatMap(ManifestShard::pieces).isPresent()) {
+            PieceStore pieces = repository.pieces();
+            return pieces.findDamage(part.shard().orElseThrow(), piece -> pieces.findDamage(piece, transfer));
+        }
+        return files.matchesHash(part.file(), transfer)
+                ? Optional.empty()
+                : Optional.of(BackupFile.differs(part.file().name()));
+    }
+
     /** Returns a listener of stored bytes. The progress of a job counts bytes before compression. */
     private LongConsumer progressOf(BackupPart part) {
         long raw = part.shard().map(ManifestShard::rawBytes).orElse(0L);
+        long all = part.shard()
+                .flatMap(ManifestShard::pieces)
+                .map(ShardPieces::bytes)
+                .orElse(part.file().bytes());
         AtomicLong read = new AtomicLong();
-        LongUnaryOperator scaled =
-                stored -> Math.round(Math.min(1, (double) stored / part.file().bytes()) * raw);
+        LongUnaryOperator scaled = stored -> Math.round(Math.min(1, (double) stored / all) * raw);
         return bytes -> {
             long before = read.getAndAdd(bytes);
             control.transferred(scaled.applyAsLong(before + bytes) - scaled.applyAsLong(before));
@@ -222,6 +238,7 @@ public final class Verification {
 
     /** Returns a file that is missing or corrupt. */
     DamagedFile damagedFile(ObjectName file, String reason) throws IOException {
-        return repository.stat(file).isEmpty() ? DamagedFile.missing(file) : DamagedFile.corrupt(file, reason);
+
+        return repository.stat(file).isEmpty() ? DamagedFile.missing(file) : DamagedFile.of(file, reason);
     }
 }

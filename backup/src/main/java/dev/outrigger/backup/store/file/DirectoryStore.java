@@ -233,6 +233,11 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     @Override
+    public ObjectStore pieces() throws IOException {
+        return new DirectoryStore((FileLocation) location.child(PIECES), allowedLocations);
+    }
+
+    @Override
     public void delete(ObjectName name) throws IOException {
         call(Access.DELETE, () -> {
             Path directory = directory();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import javax.xml.stream.XMLStreamException;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -38,11 +39,16 @@ public final class S3Connection implements AutoCloseable {
     private final S3Client client;
     private final S3Settings settings;
     private final PartBuffers buffers;
+
+    /** For half of the connections, so that a reader always gets one for the object that it needs now. */
+    private final Semaphore openAhead;
+
     private final Map<String, BucketCaveats> caveats = new ConcurrentHashMap<>();
 
     private S3Connection(S3Settings settings, PartBuffers buffers, S3Environment environment) throws StoreException {
         this.settings = settings;
         this.buffers = buffers;
+        this.openAhead = new Semaphore(settings.maxConnections() / 2);
         // Neither has a thread or a socket before the first request, so a failure here leaves nothing.
         this.http = new S3HttpClient(settings, new Proxies(environment));
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -140,6 +146,10 @@ public final class S3Connection implements AutoCloseable {
 
     PartBuffers buffers() {
         return buffers;
+    }
+
+    Semaphore openAhead() {
+        return openAhead;
     }
 
     BucketCaveats caveats(String bucket) {

@@ -9,6 +9,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.ObjectStore.Protection;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.SmallContent;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
@@ -102,7 +104,10 @@ public final class S3Store implements ObjectStore {
                 .map(HeadObjectResponse::objectLockRetainUntilDate);
         return head.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Protection(toStoredObject(name, head.get()), lockedUntil));
+                : Optional.of(new Protection(
+                        toStoredObject(name, head.get()),
+                        lockedUntil,
+                        head.get().expiration() != null));
     }
 
     private StoredObject toStoredObject(ObjectName name, HeadObjectResponse head) throws IOException {
@@ -164,6 +169,16 @@ public final class S3Store implements ObjectStore {
                             .ifPresent(children::add));
         }
         return children.stream().limit(limit).toList();
+    }
+
+    @Override
+    public ObjectStore pieces() throws IOException {
+        return new S3Store(bucket.connection(), (S3Location) bucket.location().child(PIECES));
+    }
+
+    @Override
+    public Semaphore openAhead() {
+        return bucket.connection().openAhead();
     }
 
     @Override

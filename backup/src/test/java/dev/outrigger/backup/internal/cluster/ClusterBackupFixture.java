@@ -11,6 +11,7 @@ import dev.outrigger.backup.StoredBackup;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -85,7 +86,8 @@ final class ClusterBackupFixture {
                 Compression.DEFAULT,
                 InstantSource.system(),
                 ManualTicker.slowTables(),
-                Seeds.newRandom());
+                Seeds.newRandom(),
+                PieceSettings.NONE);
     }
 
     /** Returns the context of a member that still assumes that it leads the requested shards. */

@@ -305,6 +305,7 @@ class ClusterTableBackupTest {
                 List.of(0),
                 "",
                 Recipients.NONE,
+                Optional.empty(),
                 false);
         AssignedShardBackup backup = new AssignedShardBackup(
                 fixture.context(N1),

@@ -13,6 +13,7 @@ import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -90,7 +91,8 @@ final class BackupFixture {
                 Compression.DEFAULT,
                 InstantSource.system(),
                 ManualTicker.slowTables(),
-                Seeds.newRandom());
+                Seeds.newRandom(),
+                PieceSettings.NONE);
     }
 
     /** Creates an attempt of a new process. */

@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.cluster.ReusableShards;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.Product;
@@ -112,7 +113,8 @@ final class TinyTables {
                 new Compression(1, 0),
                 InstantSource.system(),
                 ticker,
-                new Random(boots));
+                new Random(boots),
+                PieceSettings.NONE);
     }
 
     BackupAttempt attempt(BackupContext process, JobControl control) {

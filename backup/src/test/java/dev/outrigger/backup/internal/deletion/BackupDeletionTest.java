@@ -22,6 +22,7 @@ import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +76,7 @@ class BackupDeletionTest {
                 .sum();
         deletion(location.store).begin(ID, true);
         GcResult removed = deletion(location.store).finish(ID, new RecordingControl());
-        assertThat(removed).isEqualTo(new GcResult(List.of(ID), List.of(), List.of(), 5, bytes, 0, 0));
+        assertThat(removed).isEqualTo(new GcResult(List.of(ID), List.of(), List.of(), 5, bytes, 0, 0, Map.of()));
         assertThat(filesAndTombstoneOf("old")).containsExactly(manifestName("old"));
         assertThat(of("new")).isEqualTo(other);
         assertThat(location.verify("new").isFine()).isTrue();
@@ -102,7 +103,7 @@ class BackupDeletionTest {
         deletion(location.store).finish(ID, new RecordingControl());
         List<StoredObject> finished = location.allObjects();
         GcResult again = deletion(location.store).finish(ID, new RecordingControl());
-        assertThat(again).isEqualTo(new GcResult(List.of(), List.of(), List.of(), 0, 0, 0, 0));
+        assertThat(again).isEqualTo(new GcResult(List.of(), List.of(), List.of(), 0, 0, 0, 0, Map.of()));
         assertThat(location.allObjects()).isEqualTo(finished);
     }
 

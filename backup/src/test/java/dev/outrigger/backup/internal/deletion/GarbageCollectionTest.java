@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -313,7 +314,7 @@ class GarbageCollectionTest {
     }
 
     static GcResult nothing() {
-        return new GcResult(List.of(), List.of(), List.of(), 0, 0, 0, 0);
+        return new GcResult(List.of(), List.of(), List.of(), 0, 0, 0, 0, Map.of());
     }
 
     private GarbageCollection collection(String... running) {

@@ -58,8 +58,8 @@ class EarlierReleasesTest {
     /** They would take the names for those of clear files, which may belong to another backup. */
     @Test
     void theyRefuseALockThatStillNamesEncryptedFilesAfterEncryptionIsSwitchedOff() {
-        LockRecord encrypted =
-                lock(RECIPIENTS).with(List.of(new LockedTable(USERS, List.of(0), "", true)), List.of(encryptedTable()));
+        LockRecord encrypted = lock(RECIPIENTS)
+                .with(List.of(new LockedTable(USERS, List.of(0), "", true, false)), List.of(encryptedTable()));
 
         assertThat(hasTables(encrypted.takenOverBy(lock(Recipients.NONE)))).isFalse();
         assertThat(hasTables(SampleDocuments.lock())).isTrue();
@@ -69,7 +69,7 @@ class EarlierReleasesTest {
     @ValueSource(strings = {"", "~k3x9q1"})
     void theyIgnoreEncryptedFiles(String suffix) {
         for (boolean encrypted : List.of(false, true)) {
-            BackupNames names = new BackupNames(ID, suffix, encrypted);
+            BackupNames names = new BackupNames(ID, suffix, encrypted, false);
 
             assertThat(List.of(names.shard(USERS, 0), names.metadata(USERS)))
                     .allMatch(name -> THEIR_DATA_FILES.matcher(name.value()).matches() != encrypted);
@@ -87,13 +87,13 @@ class EarlierReleasesTest {
     }
 
     private static ManifestTable encryptedTable() {
-        BackupNames names = new BackupNames(ID, RECIPIENTS);
+        BackupNames names = new BackupNames(ID, RECIPIENTS, Optional.empty());
         Sha256 hash = Sha256.of(new byte[0]);
         BackupFile archive = new BackupFile(names.shard(USERS, 0), 20, hash, RECIPIENTS);
         return ManifestTable.completed(
                 USERS,
                 new BackupFile(names.metadata(USERS), 10, hash, RECIPIENTS),
-                List.of(new ManifestShard(0, Optional.empty(), archive, 2048, 1, "n1")));
+                List.of(new ManifestShard(0, Optional.empty(), archive, 2048, 1, "n1", Optional.empty())));
     }
 
     private static long minReaderVersion(ManifestStatus status, List<ManifestTable> tables) {

@@ -54,7 +54,7 @@ class LockCodecTest {
 
     @Test
     void aFurtherAttemptAtATableHasOtherFiles() {
-        assertThat(files(new LockedTable(SampleDocuments.USERS, List.of(3), "~k3x9q1", false)))
+        assertThat(files(new LockedTable(SampleDocuments.USERS, List.of(3), "~k3x9q1", false, false)))
                 .containsExactly("shard-3-users%2F2-b1~k3x9q1.tar.zst", "users%2F2-b1~k3x9q1-metadata.json");
     }
 

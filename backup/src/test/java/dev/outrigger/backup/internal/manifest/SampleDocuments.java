@@ -64,14 +64,16 @@ final class SampleDocuments {
                                 new BackupFile(NAMES.shard(USERS, 0), 20, new Sha256(B), Recipients.NONE),
                                 2048,
                                 1,
-                                "n1"),
+                                "n1",
+                                Optional.empty()),
                         new ManifestShard(
                                 7,
                                 Optional.of("users-7"),
                                 new BackupFile(NAMES.shard(USERS, 7), 30, new Sha256(C), Recipients.NONE),
                                 4096,
                                 2,
-                                "n1")));
+                                "n1",
+                                Optional.empty())));
     }
 
     static Manifest manifest() {
@@ -92,8 +94,8 @@ final class SampleDocuments {
         return LockRecord.of("t0", "n1", "boot", "j1", Instant.parse("2026-11-01T02:03:04.567Z"), 3, Recipients.NONE)
                 .with(
                         List.of(
-                                new LockRecord.LockedTable(USERS, List.of(0, 7), "", false),
-                                new LockRecord.LockedTable(LOST, List.of(1), "", false)),
+                                new LockRecord.LockedTable(USERS, List.of(0, 7), "", false, false),
+                                new LockRecord.LockedTable(LOST, List.of(1), "", false, false)),
                         List.of(table()));
     }
 

@@ -114,7 +114,8 @@ class BackupNamesTest {
 
     @Test
     void theLongestNamesMakeFilesThatAreAllowed() {
-        BackupNames names = new BackupNames(new BackupId("b".repeat(96)).withUse(BackupId.MAX_USES), "~k3x9q1", true);
+        BackupNames names =
+                new BackupNames(new BackupId("b".repeat(96)).withUse(BackupId.MAX_USES), "~k3x9q1", true, false);
         TableName table = new TableName("t".repeat(96));
         assertThatCode(() -> names.shard(table, Integer.MAX_VALUE)).doesNotThrowAnyException();
         assertThatCode(() -> names.metadata(table)).doesNotThrowAnyException();

@@ -68,7 +68,7 @@ class RepositoryFileTest {
         List<TableName> tables = NAMES.stream().map(TableName::new).toList();
         for (BackupId id : IDS) {
             for (String suffix : List.of("", "~k3x9q1", "~proven")) {
-                BackupNames names = new BackupNames(id, suffix, false);
+                BackupNames names = new BackupNames(id, suffix, false, false);
                 for (TableName table : tables) {
                     for (ObjectName name : List.of(names.metadata(table), names.shard(table, 10))) {
                         DataFileName file =

@@ -282,7 +282,8 @@ class DamagedBackupTest {
                                     Recipients.NONE),
                             wrong.rawBytes(),
                             wrong.entries(),
-                            wrong.node()));
+                            wrong.node(),
+                            Optional.empty()));
             Manifest forged = new Manifest(
                     manifest.id(),
                     manifest.timestamp(),

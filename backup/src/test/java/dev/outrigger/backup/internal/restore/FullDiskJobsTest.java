@@ -12,6 +12,7 @@ import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.TmpfsMount;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.create.BackupAttempt;
@@ -169,7 +170,8 @@ class FullDiskJobsTest {
                 Compression.DEFAULT,
                 InstantSource.system(),
                 ManualTicker.slowTables(),
-                Seeds.newRandom());
+                Seeds.newRandom(),
+                PieceSettings.NONE);
         BackupRequest request = new BackupRequest(
                 ID, location, wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         return new BackupAttempt(

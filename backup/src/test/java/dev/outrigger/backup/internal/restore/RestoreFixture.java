@@ -13,6 +13,7 @@ import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.create.BackupAttempt;
@@ -83,7 +84,8 @@ public final class RestoreFixture {
                 Compression.DEFAULT,
                 InstantSource.system(),
                 ManualTicker.slowTables(),
-                Seeds.newRandom());
+                Seeds.newRandom(),
+                PieceSettings.NONE);
         BackupRequest request = new BackupRequest(
                 ID,
                 TestRepository.MEMORY,

@@ -68,7 +68,8 @@ class RetentionTest {
                     LongStream.rangeClosed(sequence, words.size())
                             .filter(last -> words.get((int) last - 1).endsWith(";"))
                             .boxed()
-                            .findFirst()));
+                            .findFirst(),
+                    false));
         }
         return backups;
     }

@@ -6,12 +6,21 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
 
 /** A store that reads another one, and refuses all else. The tool has no other, so no code that it calls can change a location. */
 final class ReadOnlyStore extends ReadingStore {
 
+    private final ObjectStore store;
+
     ReadOnlyStore(ObjectStore store) {
         super(store);
+        this.store = store;
+    }
+
+    @Override
+    public ObjectStore pieces() throws IOException {
+        return new ReadOnlyStore(store.pieces());
     }
 
     @Override

@@ -95,7 +95,7 @@ final class TestBackups {
     }
 
     ManifestTable table(String id, String name, List<List<ShardFile>> shards) throws Exception {
-        BackupNames names = new BackupNames(new BackupId(id), recipients);
+        BackupNames names = new BackupNames(new BackupId(id), recipients, Optional.empty());
         TableName table = new TableName(name);
         List<ShardDescription> described = new ArrayList<>();
         List<ManifestShard> written = new ArrayList<>();
@@ -105,7 +105,7 @@ final class TestBackups {
             try (OutputStream out = Files.newOutputStream(directory.resolve(archive.value()))) {
                 ArchiveSummary summary = new ShardArchiveWriter(new Compression(1, 0), recipients, TransferControl.NONE)
                         .write(out, new ArchiveHeader(product, "1.0", time, writer, table, shard), files);
-                written.add(ManifestShard.of(shard, archive, summary, recipients, writer));
+                written.add(ManifestShard.of(shard, archive, summary, recipients, writer, Optional.empty()));
             }
             described.add(shard);
         }

@@ -3,9 +3,7 @@ package dev.outrigger.backup.internal.archive.tar;
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Reads a tar compressed with zstd.
@@ -19,18 +17,17 @@ import java.util.function.UnaryOperator;
  */
 public final class ArchiveInput implements AutoCloseable {
 
-    private final ArchiveSummary expected;
-    private final HashedInput stored;
+    private final long expectedRawBytes;
+    private final CompressedInput stored;
     private final ZstdInputStreamNoFinalizer zstd;
     private final RawInput raw;
     private final TarEntries entries;
 
-    public ArchiveInput(InputStream in, UnaryOperator<InputStream> decryption, ArchiveSummary expected)
-            throws IOException {
-        this.expected = expected;
-        stored = new HashedInput(in, expected.bytes());
-        zstd = new ZstdInputStreamNoFinalizer(new FramedInput(decryption.apply(stored)), RecyclingBufferPool.INSTANCE);
-        raw = new RawInput(zstd, expected.rawBytes());
+    public ArchiveInput(CompressedInput stored, long expectedRawBytes) throws IOException {
+        this.expectedRawBytes = expectedRawBytes;
+        this.stored = stored;
+        zstd = new ZstdInputStreamNoFinalizer(new FramedInput(stored), RecyclingBufferPool.INSTANCE);
+        raw = new RawInput(zstd, expectedRawBytes);
         entries = new TarEntries(raw);
     }
 
@@ -65,12 +62,11 @@ public final class ArchiveInput implements AutoCloseable {
 
     /** Compares the lengths and the hash with the expected ones. Called at the end. */
     public void verify() throws CorruptArchiveException {
-        require("archive bytes", stored.bytes(), expected.bytes());
-        require("archive raw bytes", raw.bytes(), expected.rawBytes());
-        require("archive sha256", stored.sha256(), expected.sha256());
+        stored.verify();
+        require("archive raw bytes", raw.bytes(), expectedRawBytes);
     }
 
-    private static void require(String what, Object found, Object expected) throws CorruptArchiveException {
+    static void require(String what, Object found, Object expected) throws CorruptArchiveException {
         if (!found.equals(expected)) {
             throw new CorruptArchiveException(what + ": " + found + " (expected: " + expected + ")");
         }

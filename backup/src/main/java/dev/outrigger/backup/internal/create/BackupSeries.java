@@ -1,0 +1,111 @@
+package dev.outrigger.backup.internal.create;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.series.Series;
+import dev.outrigger.backup.internal.series.SeriesChoice;
+import dev.outrigger.backup.internal.series.Sweep;
+import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The steps that an attempt has in addition if its backup is incremental. They do nothing for a whole one. Used by one thread. */
+final class BackupSeries {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final AttemptContext attempt;
+    private final BackupRepository repository;
+
+    BackupSeries(AttemptContext attempt) {
+        this.attempt = attempt;
+        this.repository = attempt.repository();
+    }
+
+    /** Chooses the series, and writes the member file. Nobody may read a base before this has returned. */
+    void join() throws IOException {
+        Optional<SeriesId> series = choose();
+        attempt.snapshots().useSeries(series);
+        attempt.lock().useSeries(series);
+        if (series.isPresent()) {
+            repository
+                    .pieces()
+                    .add(new SeriesFile.Member(series.get(), attempt.request().id()));
+        }
+    }
+
+    private Optional<SeriesId> choose() throws IOException {
+        BackupRequest request = attempt.request();
+        int length = request.rule()
+                .map(rule -> attempt.context().pieces().seriesLength().applyAsInt(request.location(), rule))
+                .orElse(0);
+        if (length == 0) {
+            return Optional.empty();
+        }
+        attempt.lock().refresh();
+        return Optional.of(
+                new SeriesChoice(attempt.context(), repository, request.id(), attempt::warn, attempt.control())
+                        .choose(
+                                request.rule().orElseThrow(),
+                                length,
+                                attempt.snapshots().series().or(attempt.lock()::series)));
+    }
+
+    /** Tells whether somebody has found damage in the series since the attempt has joined it. The attempt may have used that piece. */
+    boolean isDamaged() throws IOException {
+        Optional<SeriesId> series = attempt.lock().series();
+        return series.isPresent() && repository.pieces().isDamaged(series.get());
+    }
+
+    /**
+     * Checks that all pieces are there. Called before the commit.
+     *
+     * @param filesLockedUntil until when the store protects the files of the backup
+     * @return until when it protects the pieces too
+     * @throws BackupConflictException if a piece is missing
+     */
+    Optional<Instant> requirePieces(List<ManifestTable> tables, Optional<Instant> filesLockedUntil)
+            throws IOException, BackupConflictException {
+        Optional<SeriesId> id = attempt.lock().series();
+        if (id.isEmpty()) {
+            return filesLockedUntil;
+        }
+        Series series = new Series(repository, id.get());
+        try {
+            Optional<Series.Damage> damage = series.findMissing(
+                    tables.stream().flatMap(table -> table.shards().stream()).toList(),
+                    attempt.context().parallelShards());
+            if (damage.isPresent()) {
+                throw new BackupConflictException(
+                        damage.get().reason() + " (expected: nobody else writes or removes what is claimed)");
+            }
+        } catch (ArchivedObjectsException e) {
+            attempt.warn("the storage class of the archives cannot be read at once, so backups share no pieces");
+        }
+        return filesLockedUntil.isEmpty()
+                ? filesLockedUntil
+                : series.lockedUntil().map(pieces -> Collections.min(List.of(pieces, filesLockedUntil.get())));
+    }
+
+    /** Sweeps the series of a backup that was not committed. A failure costs only space, until the next garbage collection. */
+    static void sweep(BackupContext context, BackupRepository repository, Set<SeriesId> series)
+            throws InterruptedIOException {
+        try {
+            new Sweep(context, repository, JobControl.NONE).run(series, Set.of());
+        } catch (IOException e) {
+            Interrupts.throwIfInterrupted(e);
+            LOG.warn("Some pieces of series {} may remain; garbage collection removes them later", series, e);
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package dev.outrigger.backup.internal.pieces;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.archive.tar.Digests;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.manifest.ShardPieces;
+import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.internal.names.RunId;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads the list of a shard, line by line. A list is untrusted input: it must have the hash in the manifest, and name only pieces that the
+ * manifest protects from a sweep. Used by one thread.
+ */
+public final class PieceList implements Closeable {
+
+    /** A longer list is read twice: no piece may be blamed for damage of the list, whose hash is known only at its end. */
+    private static final int MAX_BYTES_IN_MEMORY = 256 << 10;
+
+    private final BackupFile file;
+    private final ShardPieces expected;
+    private final Set<RunId> runs;
+    private final InputStream in;
+    private final MessageDigest hash = Digests.sha256();
+    private final byte[] line = new byte[Piece.MAX_LINE_BYTES];
+    private long listBytes;
+    private long pieceBytes;
+    private boolean ended;
+
+    private PieceList(ManifestShard shard, InputStream in) {
+        this.file = shard.file();
+        this.expected = shard.pieces().orElseThrow();
+        this.runs = Set.copyOf(expected.runs());
+        this.in = in;
+    }
+
+    /** @throws CorruptArchiveException if the list is missing, or differs from the manifest's hash */
+    static PieceList open(ObjectStore store, ManifestShard shard) throws IOException {
+        BackupFile file = shard.file();
+        if (file.bytes() <= MAX_BYTES_IN_MEMORY) {
+            byte[] text = store.read(file.name(), (int) file.bytes() + 1).orElseThrow(() -> missing(file));
+            require(file.matches(text.length, Sha256.of(text)), file);
+            return new PieceList(shard, new ByteArrayInputStream(text));
+        }
+        try {
+            require(file.matches(store.read(file.name()).orElseThrow(() -> missing(file)), TransferControl.NONE), file);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Interrupts.toIoException(e);
+        }
+        return new PieceList(
+                shard, new BufferedInputStream(store.read(file.name()).orElseThrow(() -> missing(file))));
+    }
+
+    private static CorruptArchiveException missing(BackupFile file) {
+        return new CorruptArchiveException(BackupFile.missing(file.name()));
+    }
+
+    private static void require(boolean matches, BackupFile file) throws CorruptArchiveException {
+        if (!matches) {
+            throw new CorruptArchiveException(BackupFile.differs(file.name()));
+        }
+    }
+
+    /**
+     * Returns the next piece; empty at the end.
+     *
+     * @throws CorruptArchiveException if the list is malformed, or contradicts the manifest
+     */
+    public Optional<Piece> next() throws IOException {
+        int length = ended ? 0 : readLine();
+        if (length == 0) {
+            require(
+                    ended || (file.matches(listBytes, new Sha256(Digests.hex(hash))) && pieceBytes == expected.bytes()),
+                    file);
+            ended = true;
+            return Optional.empty();
+        }
+        hash.update(line, 0, length);
+        listBytes += length;
+        require(listBytes <= file.bytes() && line[length - 1] == '\n', file);
+        Piece piece = parse(new String(line, 0, length - 1, US_ASCII));
+        require(piece.bytes() <= expected.bytes() - pieceBytes, file);
+        pieceBytes += piece.bytes();
+        return Optional.of(piece);
+    }
+
+    private int readLine() throws IOException {
+        int length = 0;
+        try {
+            while (length < line.length && (length == 0 || line[length - 1] != '\n')) {
+                int next = in.read();
+                if (next < 0) {
+                    break;
+                }
+                line[length++] = (byte) next;
+            }
+        } catch (EOFException e) { // The store gave fewer bytes than the object has.
+            throw StoreException.of(e);
+        }
+        return length;
+    }
+
+    private Piece parse(String text) throws CorruptArchiveException {
+        Piece piece;
+        try {
+            piece = Piece.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new CorruptArchiveException(
+                    "file: " + file.name() + " has a malformed line (expected: name bytes sha256 raw_bytes id version)",
+                    e);
+        }
+        PieceName name = piece.name();
+        if (!name.series().equals(expected.series())
+                || !runs.contains(name.run())
+                || name.encrypted() != file.recipients().encrypt()) {
+            throw new CorruptArchiveException("file: " + file.name() + " names " + name
+                    + " (expected: a piece of the series, the runs and the encryption in the manifest)");
+        }
+        return piece;
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}

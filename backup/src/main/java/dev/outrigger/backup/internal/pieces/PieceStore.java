@@ -1,0 +1,194 @@
+package dev.outrigger.backup.internal.pieces;
+
+import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.backup.store.ObjectExistsException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreCaveat;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import javax.crypto.Mac;
+
+/** The files in {@code pieces/} at one location, and the lists that name them. Safe for use by many threads. */
+public final class PieceStore {
+
+    private final ObjectStore lists;
+    private final ObjectStore store;
+    private final ManifestSigner signer;
+
+    /** @param location the store of the backups */
+    public PieceStore(ObjectStore location, ManifestSigner signer) throws IOException {
+        this.lists = location;
+        this.store = location.pieces();
+        this.signer = signer;
+    }
+
+    /** Receives the pieces of a listing, one after another. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(PieceName name, long bytes) throws IOException;
+    }
+
+    /** Writes a member file or a damage mark, unless it exists. It is never replaced, since its age tells how long the series is locked. */
+    public void add(SeriesFile name) throws IOException {
+        try {
+            store.putIfAbsent(name.file(), new byte[0]);
+        } catch (ObjectExistsException e) {
+            // An earlier attempt has written it, or another node.
+        }
+    }
+
+    /** Lists the member files of some series. */
+    public Set<SeriesFile.Member> members(Collection<SeriesId> series) throws IOException {
+        Set<SeriesFile.Member> members = new LinkedHashSet<>();
+        store.forEach(
+                series.stream().map(SeriesFile.Member::prefix).toList(),
+                object -> SeriesFile.Member.parse(object.name()).ifPresent(members::add));
+        return members;
+    }
+
+    /** Tells whether a member file or a damage mark exists, and how the store protects it. */
+    public Optional<ObjectStore.Protection> find(SeriesFile name) throws IOException {
+        return store.protection(name.file());
+    }
+
+    public boolean isDamaged(SeriesId series) throws IOException {
+        return find(new SeriesFile.DamageMark(series)).isPresent();
+    }
+
+    /** Lists the pieces of some series. The visitor may remove pieces. */
+    public void forEach(Collection<SeriesId> series, Visitor visitor) throws IOException {
+        store.forEach(series.stream().map(PieceName::prefix).toList(), object -> visit(object, visitor));
+    }
+
+    /** Lists the pieces of all series. */
+    public void forEach(Visitor visitor) throws IOException {
+        store.forEach(object -> visit(object, visitor));
+    }
+
+    private static void visit(StoredObject object, Visitor visitor) throws IOException {
+        Optional<PieceName> name = PieceName.parse(object.name());
+        if (name.isPresent()) {
+            visitor.visit(name.get(), object.bytes());
+        }
+    }
+
+    /** Returns the files that somebody has begun to write, and not finished. */
+    public Set<ObjectName> unfinished() throws IOException {
+        // Each denied request is an entry in somebody's audit log.
+        return store.caveats().contains(StoreCaveat.HIDES_UPLOADS) ? Set.of() : store.unfinished();
+    }
+
+    /** Removes the unfinished writes of a file that nobody needs any more, and returns their number. */
+    public int removeUnfinished(ObjectName name) throws IOException {
+        return store.removeUnfinished(name.value(), false);
+    }
+
+    /** Removes a piece that no backup can ever name. */
+    public void remove(PieceName name) throws IOException {
+        store.delete(name.file());
+    }
+
+    public Optional<StoredObject> stat(PieceName name) throws IOException {
+        return store.stat(name.file());
+    }
+
+    /** Tells whether a piece is still the object that was written, and can be read now. */
+    public boolean isUnchanged(Piece piece) throws IOException {
+        return store.status(piece.name().file())
+                .filter(status -> !status.archived() && piece.isUnchanged(status.object()))
+                .isPresent();
+    }
+
+    /**
+     * Opens the list of a shard.
+     *
+     * @throws CorruptArchiveException if it is missing, or differs from the manifest's hash
+     */
+    public PieceList list(ManifestShard shard) throws IOException {
+        return PieceList.open(lists, shard);
+    }
+
+    /** Looks for damage of one piece. */
+    @FunctionalInterface
+    public interface Check {
+
+        /** Returns the reason, if there is damage. */
+        Optional<String> findDamage(Piece piece) throws IOException, InterruptedException;
+    }
+
+    /** Returns why the list of a shard is damaged, or else the first reason that a check returns for one of its pieces. */
+    public Optional<String> findDamage(ManifestShard shard, Check check) throws IOException, InterruptedException {
+        try (PieceList list = list(shard)) {
+            for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
+                Optional<String> damage = check.findDamage(piece.get());
+                if (damage.isPresent()) {
+                    return damage;
+                }
+            }
+            return Optional.empty();
+        } catch (CorruptArchiveException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Reads every stored byte of a piece, and returns the reason if it is damaged. Needs no key. */
+    public Optional<String> findDamage(Piece piece, TransferControl transferControl)
+            throws IOException, InterruptedException {
+        Optional<InputStream> stored = read(piece);
+        if (stored.isEmpty()) {
+            return Optional.of(piece.missing());
+        }
+        BackupFile file = new BackupFile(piece.name().file(), piece.bytes(), piece.sha256(), Recipients.NONE);
+        return file.matches(stored.get(), transferControl) ? Optional.empty() : Optional.of(piece.differs());
+    }
+
+    /**
+     * Opens the compressed data of a shard.
+     *
+     * @throws CorruptArchiveException if its list is missing, or differs from the manifest's hash
+     */
+    public PieceInput open(ManifestShard shard, UnaryOperator<InputStream> decryption) throws IOException {
+        return new PieceInput(this, new PieceQueue(this, list(shard), store.openAhead()), decryption);
+    }
+
+    Optional<InputStream> read(Piece piece) throws IOException {
+        try {
+            return store.read(piece.name().file());
+        } catch (ArchivedObjectsException e) {
+            // To name them all would take a request for each piece.
+            throw new StoreException(
+                    StoreException.Kind.ARCHIVED,
+                    "InvalidObjectState (expected: pieces that can be read). Thaw the objects " + ObjectStore.PIECES
+                            + "/" + PieceName.prefix(piece.name().series())
+                            + "* with RestoreObject, and wait until that is done",
+                    piece.name(),
+                    e);
+        }
+    }
+
+    ObjectSink create(PieceName name, long maxBytes) throws IOException {
+        return store.create(name.file(), maxBytes);
+    }
+
+    Mac ids(SeriesId series) {
+        return signer.pieceIds(series);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.outrigger.backup.internal.pieces;
+
+import dev.outrigger.backup.store.StoreException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The lines of a list: in memory, or in a temporary file once they are long. The file has no name, so a crash leaves nothing. Used by one thread. */
+final class Spool implements Closeable {
+
+    private static final int MAX_BYTES_IN_MEMORY = 256 << 10;
+    private static final String SUBJECT = "the state directory of this node";
+
+    private final Path directory;
+    private byte[] memory = new byte[0];
+    private @Nullable FileChannel file;
+    private long length;
+
+    Spool(Path directory) {
+        this.directory = directory;
+    }
+
+    long length() {
+        return length;
+    }
+
+    void append(byte[] line) throws IOException {
+        if (file == null && length + line.length <= MAX_BYTES_IN_MEMORY) {
+            if (length + line.length > memory.length) {
+                memory = Arrays.copyOf(memory, (int) Math.min(MAX_BYTES_IN_MEMORY, 2 * (length + line.length)));
+            }
+            System.arraycopy(line, 0, memory, (int) length, line.length);
+        } else {
+            appendToFile(line);
+        }
+        length += line.length;
+    }
+
+    private void appendToFile(byte[] line) throws IOException {
+        try {
+            if (file == null) {
+                Files.createDirectories(directory);
+                file = FileChannel.open(
+                        directory.resolve(UUID.randomUUID() + ".list"),
+                        StandardOpenOption.CREATE_NEW,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE,
+                        StandardOpenOption.DELETE_ON_CLOSE);
+                write(file, ByteBuffer.wrap(memory, 0, (int) length));
+                memory = new byte[0];
+            }
+            write(file, ByteBuffer.wrap(line));
+        } catch (IOException e) {
+            throw StoreException.of(SUBJECT, e);
+        }
+    }
+
+    private static void write(FileChannel channel, ByteBuffer bytes) throws IOException {
+        while (bytes.hasRemaining()) {
+            channel.write(bytes);
+        }
+    }
+
+    /** Returns some bytes; fewer at the end. */
+    byte[] read(long position, int maxBytes) throws IOException {
+        int count = (int) Math.min(maxBytes, length - position);
+        if (file == null) {
+            return Arrays.copyOfRange(memory, (int) position, (int) position + count);
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(count);
+        try {
+            while (bytes.hasRemaining()) {
+                if (file.read(bytes, position + bytes.position()) < 0) {
+                    throw new IOException("a temporary file was cut");
+                }
+            }
+        } catch (IOException e) {
+            throw StoreException.of(SUBJECT, e);
+        }
+        return bytes.array();
+    }
+
+    void copyTo(OutputStream out) throws IOException {
+        for (long position = 0; position < length; position += MAX_BYTES_IN_MEMORY) {
+            out.write(read(position, MAX_BYTES_IN_MEMORY));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.outrigger.backup.internal.series;
+
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.repository.ApproximateSet;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.store.ObjectStore;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/** One series at a location. Safe for use by many threads. */
+public final class Series {
+
+    private final BackupRepository repository;
+    private final PieceStore pieces;
+    private final SeriesId id;
+
+    public Series(BackupRepository repository, SeriesId id) throws IOException {
+        this.repository = repository;
+        this.pieces = repository.pieces();
+        this.id = id;
+    }
+
+    /** Receives manifests, one after another. All of them together may not fit into memory. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(Manifest backup) throws IOException;
+    }
+
+    /** A shard that cannot be restored, and why. */
+    public record Damage(ManifestShard shard, String reason) {}
+
+    Set<SeriesFile.Member> members() throws IOException {
+        return pieces.members(List.of(id));
+    }
+
+    /** Visits the backups of the series that exist and can be read. */
+    public void forEachBackup(StoredManifests manifests, Visitor visitor) throws IOException {
+        for (SeriesFile.Member member : members()) {
+            Optional<Manifest> backup;
+            try {
+                backup = manifests
+                        .readOrMalformed(member.id())
+                        .filter(found ->
+                                found.status().isBackup() && found.series().equals(Optional.of(id)));
+            } catch (BadManifestException e) {
+                continue; // The list of backups shows it as corrupt.
+            }
+            if (backup.isPresent()) {
+                visitor.visit(backup.get());
+            }
+        }
+    }
+
+    /**
+     * Returns until when the store protects the pieces that backups of the series have written; empty if it does not protect all. Each piece is
+     * younger than a member file. The backups count too, because the period of a bucket can become shorter while one is written.
+     */
+    public Optional<Instant> lockedUntil() throws IOException {
+        List<Optional<Instant>> dates = new ArrayList<>();
+        for (SeriesFile.Member member : members()) {
+            dates.add(pieces.find(member).flatMap(ObjectStore.Protection::lockedUntil));
+        }
+        forEachBackup(repository.manifests(), backup -> dates.add(backup.lockedUntil()));
+        return dates.contains(Optional.empty())
+                ? Optional.empty()
+                : dates.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
+    }
+
+    /**
+     * Finds a shard whose list is damaged, or names a piece that is missing or has another length. Reads the lists and one listing, since a
+     * request for each piece would take minutes. Of more than half a million pieces, only a part is checked.
+     *
+     * @param parallelShards as for {@link BackupRepository#stat(List, int)}
+     */
+    public Optional<Damage> findMissing(List<ManifestShard> shards, int parallelShards) throws IOException {
+        ApproximateSet listed = new ApproximateSet(id.hashCode());
+        pieces.forEach(List.of(id), (name, bytes) -> listed.add(name + " " + bytes));
+        PieceStore.Check check = piece -> listed.mayContain(piece.name() + " " + piece.bytes())
+                ? Optional.empty()
+                : piece.findDamage(pieces.stat(piece.name()));
+        List<Callable<Optional<Damage>>> work = new ArrayList<>();
+        shards.forEach(shard ->
+                work.add(() -> pieces.findDamage(shard, check).map(reason -> new Damage(shard, reason))));
+        return BackupRepository.requestThreads("lookup", parallelShards).runIo(work).stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+}

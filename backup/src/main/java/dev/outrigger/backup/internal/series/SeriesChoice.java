@@ -1,0 +1,160 @@
+package dev.outrigger.backup.internal.series;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.store.ObjectStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Chooses the series of a backup whose lock was just written. A new series is always safe, and costs an upload of everything. So each doubt
+ * leads to one. Used by one thread.
+ */
+public final class SeriesChoice {
+
+    /** How many newer backups of other rules are read to find the last one of the rule. */
+    private static final int MAX_SEARCHED = 200;
+
+    /** The runs of all shards take 3 MB of a manifest then. Each backup can add one for each shard. */
+    private static final long MAX_RUNS = 200_000;
+
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final BackupId id;
+    private final Consumer<String> warnings;
+    private final JobControl control;
+
+    /** @param warnings receives what keeps each backup from sharing pieces */
+    public SeriesChoice(
+            BackupContext context,
+            BackupRepository repository,
+            BackupId id,
+            Consumer<String> warnings,
+            JobControl control) {
+        this.context = context;
+        this.repository = repository;
+        this.id = id;
+        this.warnings = warnings;
+        this.control = control;
+    }
+
+    /**
+     * Returns the series of an earlier attempt, else that of the rule's newest backup, else a new one.
+     *
+     * @param length how many members a series may have
+     * @param earlier the series of an earlier attempt with the same recipients
+     */
+    public SeriesId choose(RuleName rule, int length, Optional<SeriesId> earlier) throws IOException {
+        if (earlier.isPresent()) {
+            return continueUnless(earlier.get(), whyUnsafe(earlier.get()));
+        }
+        Optional<Manifest> newest;
+        try {
+            newest = newest(rule);
+        } catch (BadManifestException e) {
+            return begin("an earlier manifest is unreadable");
+        }
+        Optional<SeriesId> series = newest.flatMap(Manifest::series);
+        if (series.isEmpty()) {
+            return begin("there is no incremental backup of rule " + rule + " to continue");
+        }
+        Optional<String> reason = whyEnded(series.get(), newest.orElseThrow(), length);
+        return continueUnless(series.get(), reason.isPresent() ? reason : whyUnsafe(series.get()));
+    }
+
+    private SeriesId continueUnless(SeriesId series, Optional<String> reason) {
+        if (reason.isPresent()) {
+            return begin("series " + series + " " + reason.get());
+        }
+        control.log("continues series " + series);
+        return series;
+    }
+
+    private SeriesId begin(String reason) {
+        SeriesId series = SeriesId.create(context.random());
+        control.log("begins series " + series + " and sends everything, since " + reason);
+        return series;
+    }
+
+    private Optional<Manifest> newest(RuleName rule) throws IOException, BadManifestException {
+        List<IndexEntry> entries = repository.index().entries(context.writer());
+        for (int i = entries.size() - 1; i >= Math.max(0, entries.size() - MAX_SEARCHED); i--) {
+            Optional<BackupOrigin> origin = Optional.of(
+                    new BackupOrigin(context.writer(), entries.get(i).sequence(), Optional.of(rule)));
+            Optional<Manifest> backup = repository
+                    .ownManifests()
+                    .readOrMalformed(entries.get(i).id())
+                    .filter(found -> found.status().isBackup() && found.origin().equals(origin));
+            if (backup.isPresent()) {
+                return backup;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Tells why a series takes no further member. */
+    private Optional<String> whyEnded(SeriesId series, Manifest newest, int length) throws IOException {
+        Set<SeriesFile.Member> members = new Series(repository, series).members();
+        if (members.size() >= length) {
+            return Optional.of("is complete");
+        }
+        if (!newest.recipients().equals(repository.files().recipients())) {
+            return Optional.of("has other recipients");
+        }
+        if (newest.runs().count() > MAX_RUNS) {
+            return Optional.of("would make the manifest too long");
+        }
+        // An older release may have freed the id. A paused sweep could then take the new pieces for those of the
+        // deleted backup.
+        if (members.contains(new SeriesFile.Member(series, id))) {
+            return Optional.of("has had a backup with this id");
+        }
+        Optional<ObjectStore.Protection> member = repository.pieces().find(new SeriesFile.Member(series, newest.id()));
+        if (member.isEmpty()) {
+            return Optional.of("has lost a member file");
+        }
+        if (member.get().expires()) {
+            warnings.accept(
+                    "a lifecycle rule deletes objects at this location by their age, so backups share no pieces."
+                            + " Let the rule expire only noncurrent versions, and the retention policy delete backups");
+            return Optional.of("expires by a lifecycle rule");
+        }
+        return Optional.empty();
+    }
+
+    /** Tells why a backup must not rest on the pieces of a series. */
+    private Optional<String> whyUnsafe(SeriesId series) throws IOException {
+        if (repository.pieces().isDamaged(series)) {
+            return Optional.of("has a damaged backup");
+        }
+        // The lock file tells the time and the period of the bucket. The clock of this node does not matter.
+        RepositoryFile lock = new RepositoryFile.LockName(id);
+        Optional<Instant> end = repository.lockedUntil(lock);
+        Optional<Instant> now = end.isPresent() ? repository.modifiedAt(lock) : Optional.empty();
+        if (end.isEmpty() || now.isEmpty()) {
+            return Optional.empty();
+        }
+        Instant needed = now.get().plus(Duration.between(now.get(), end.get()).dividedBy(2));
+        return new Series(repository, series)
+                        .lockedUntil()
+                        .filter(until -> !until.isBefore(needed))
+                        .isPresent()
+                ? Optional.empty()
+                : Optional.of("is locked for less than half the period of the bucket");
+    }
+}

@@ -1,0 +1,256 @@
+package dev.outrigger.backup.internal.series;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.repository.ApproximateSet;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+
+/**
+ * Removes the pieces that no backup needs.
+ *
+ * <pre>
+ *   list the members ──► read each manifest, collect the runs ──► list the members again ──► remove the other runs of the listed members
+ *                           │ absent or unreadable: stop             │ a new one: stop
+ * </pre>
+ *
+ * <p>It needs neither a lock nor a clock, and may pause anywhere for any time. Each listed member is decided, so it names no further run. A
+ * writer that the second listing has missed reads its bases later, when the listed members can only have become fewer. So it uses collected
+ * runs and those of unlisted members, and no name is ever used again. Used by one thread.
+ */
+public final class Sweep {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** Each listing reads a whole directory, so series share them. */
+    private static final int SERIES_AT_ONCE = 50;
+
+    private static final int REMOVALS_AT_ONCE = 1_000;
+
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final JobControl control;
+    private final Map<SeriesId, Long> keptBytes = new HashMap<>();
+    private final Map<PieceName, Long> unneeded = new LinkedHashMap<>();
+
+    /** Whether the writers that no listing has had lack a member file. */
+    private final Map<SeriesFile.Member, Boolean> unlisted = new HashMap<>();
+
+    private long files;
+    private long bytes;
+    private int unfinishedWrites;
+    private long orphans;
+
+    public Sweep(BackupContext context, BackupRepository repository, JobControl control) {
+        this.context = context;
+        this.repository = repository;
+        this.control = control;
+    }
+
+    /**
+     * Sweeps each series that has pieces. Does nothing if {@code pieces/} cannot exist or is forbidden: most locations never need it.
+     *
+     * @param deleted as for {@link #run}
+     */
+    public void runAll(Set<BackupId> deleted) throws IOException {
+        Set<SeriesId> all = new LinkedHashSet<>();
+        try {
+            PieceStore pieces = repository.pieces();
+            pieces.forEach((name, length) -> all.add(name.series()));
+            pieces.unfinished().forEach(name -> writerOf(name).ifPresent(member -> all.add(member.series())));
+        } catch (StoreException e) {
+            if (!e.isPermanent()) {
+                throw e;
+            }
+            control.log("no piece is removed, since pieces/ cannot be listed: " + e.describe());
+        }
+        run(all, deleted);
+    }
+
+    /**
+     * Sweeps some series.
+     *
+     * @param deleted the backups that a dry run takes for deleted or aborted; a real sweep believes only tombstones
+     */
+    public void run(Collection<SeriesId> series, Set<BackupId> deleted) throws IOException {
+        List<SeriesId> all = List.copyOf(series);
+        for (int from = 0; from < all.size(); from += SERIES_AT_ONCE) {
+            sweep(
+                    repository.pieces(),
+                    all.subList(from, Math.min(all.size(), from + SERIES_AT_ONCE)),
+                    repository.isDryRun() ? deleted : Set.of());
+        }
+    }
+
+    private void sweep(PieceStore pieces, List<SeriesId> series, Set<BackupId> deleted) throws IOException {
+        Set<SeriesId> stopped = new HashSet<>();
+        ApproximateSet runs = new ApproximateSet(context.random().nextLong());
+        Set<SeriesFile.Member> listed = pieces.members(series);
+        for (SeriesFile.Member member : listed) {
+            control.throwIfStopped();
+            if (!stopped.contains(member.series()) && !deleted.contains(member.id()) && !collectRuns(member, runs)) {
+                stopped.add(member.series());
+            }
+        }
+        for (SeriesFile.Member member : pieces.members(series)) {
+            if (!listed.contains(member) && stopped.add(member.series())) {
+                logStop(member, "has just begun");
+            }
+        }
+        Predicate<SeriesFile.Member> isDecided =
+                member -> listed.contains(member) && !stopped.contains(member.series());
+        series.forEach(each -> keptBytes.put(each, 0L));
+        pieces.forEach(series, (name, length) -> {
+            SeriesFile.Member writer = new SeriesFile.Member(name.series(), name.writer());
+            if (isDecided.test(writer) && !runs.mayContain(name.run().value())) {
+                remove(pieces, name, length);
+            } else {
+                keptBytes.merge(name.series(), length, Long::sum);
+                orphans += isOrphan(pieces, writer, listed) ? 1 : 0;
+            }
+        });
+        removeUnneeded(pieces);
+        removeUnfinished(pieces, series);
+    }
+
+    /** Adds the runs of a member. Returns false if they are not known. */
+    private boolean collectRuns(SeriesFile.Member member, ApproximateSet runs) throws IOException {
+        try {
+            Optional<Manifest> decided = repository.manifests().readOrMalformed(member.id());
+            if (decided.isEmpty()) {
+                reportUndecided(member);
+                return false;
+            }
+            if (decided.get().status().isBackup()) {
+                decided.get().runs().forEach(run -> runs.add(run.value()));
+            }
+            return true;
+        } catch (BadManifestException e) {
+            logStop(member, "has an unreadable manifest; delete that backup if it stays so");
+            return false;
+        }
+    }
+
+    private void reportUndecided(SeriesFile.Member member) throws IOException {
+        // A writer removes its lock after the commit, so the order matters.
+        if (repository.locks().isLocked(member.id())
+                || repository.manifests().state(member.id()) != StoredManifests.State.ABSENT) {
+            logStop(member, "is unfinished");
+            return;
+        }
+        logStop(member, "has neither a manifest nor a lock");
+        LOG.warn(
+                "No piece of series {} at {} is removed, because backup {} has neither a manifest nor a lock. An older release or"
+                        + " a person has removed it. When the series has no backup left, remove {}/{}* by hand",
+                member.series(),
+                repository.location(),
+                member.id(),
+                ObjectStore.PIECES,
+                PieceName.prefix(member.series()));
+    }
+
+    private void logStop(SeriesFile.Member member, String reason) {
+        control.log("the pieces of series " + member.series() + " stay for now: backup "
+                + member.id().clientId() + " " + reason);
+    }
+
+    /** Tells whether the writer of a piece has no member file. One that has begun since the listing has. */
+    private boolean isOrphan(PieceStore pieces, SeriesFile.Member writer, Set<SeriesFile.Member> listed)
+            throws IOException {
+        if (listed.contains(writer)) {
+            return false;
+        }
+        if (!unlisted.containsKey(writer)) {
+            unlisted.put(writer, pieces.find(writer).isEmpty());
+        }
+        return unlisted.getOrDefault(writer, false);
+    }
+
+    private void remove(PieceStore pieces, PieceName name, long length) throws IOException {
+        unneeded.put(name, length);
+        if (unneeded.size() == REMOVALS_AT_ONCE) {
+            removeUnneeded(pieces);
+        }
+    }
+
+    private void removeUnneeded(PieceStore pieces) throws IOException {
+        List<Callable<Long>> work = new ArrayList<>();
+        unneeded.forEach((name, length) -> work.add(() -> {
+            control.throwIfStopped();
+            pieces.remove(name);
+            return length;
+        }));
+        unneeded.clear();
+        for (long length : BackupRepository.requestThreads("sweep", context.parallelShards())
+                .runIo(work)) {
+            files++;
+            bytes += length;
+        }
+    }
+
+    /** Removes the unfinished writes of backups that are decided. No list can name such a piece any more. */
+    private void removeUnfinished(PieceStore pieces, List<SeriesId> series) throws IOException {
+        for (ObjectName name : pieces.unfinished()) {
+            control.throwIfStopped();
+            Optional<SeriesFile.Member> writer = writerOf(name).filter(member -> series.contains(member.series()));
+            if (writer.isPresent() && repository.manifests().state(writer.get().id()) != StoredManifests.State.ABSENT) {
+                unfinishedWrites += pieces.removeUnfinished(name);
+            }
+        }
+    }
+
+    /** Returns who writes a piece or a member file. */
+    private static Optional<SeriesFile.Member> writerOf(ObjectName name) {
+        return PieceName.parse(name)
+                .map(piece -> new SeriesFile.Member(piece.series(), piece.writer()))
+                .or(() -> SeriesFile.Member.parse(name));
+    }
+
+    /** Returns the number of removed pieces. */
+    public long files() {
+        return files;
+    }
+
+    /** Returns their total length. */
+    public long bytes() {
+        return bytes;
+    }
+
+    public int unfinishedWrites() {
+        return unfinishedWrites;
+    }
+
+    /** Returns the number of pieces whose writer has no member file. They stay. */
+    public long orphans() {
+        return orphans;
+    }
+
+    /** Returns the total length of the pieces that stay, for each swept series. */
+    public Map<SeriesId, Long> keptBytes() {
+        return Map.copyOf(keptBytes);
+    }
+}
