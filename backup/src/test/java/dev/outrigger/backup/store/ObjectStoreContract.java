@@ -73,6 +73,17 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
+    void piecesAreInAStoreOfTheirOwn() throws Exception {
+        assertThat(store.pieces().list("", "", 10)).isEmpty();
+        StoredObject piece = store.pieces().putIfAbsent(NAME, HELLO);
+
+        assertThat(store.pieces().list("", "", 10)).containsExactly(piece);
+        assertThat(store.list("", "", 10)).isEmpty();
+        store.pieces().delete(NAME);
+        assertThat(store.pieces().stat(NAME)).isEmpty();
+    }
+
+    @Test
     void singleBytesAndSlicesAreWrittenInOrder() throws Exception {
         try (ObjectSink sink = store.create(NAME, MAX_BYTES)) {
             sink.write('a');

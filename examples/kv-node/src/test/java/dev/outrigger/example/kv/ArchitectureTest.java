@@ -47,17 +47,17 @@ class ArchitectureTest {
     /** Each package below {@code dev.outrigger}, and the packages that may use it. A commit that adds a user gives the reason. */
     private static final String USERS = """
             accesslog: netty netty.internal.server ops.admin
-            backup.internal.archive: backup.internal.cluster backup.internal.create backup.internal.manifest backup.internal.repository \
-                backup.internal.restore backup.internal.verify
+            backup.internal.archive: backup.internal.cluster backup.internal.create backup.internal.manifest backup.internal.pieces \
+                backup.internal.repository backup.internal.restore backup.internal.verify
             backup.internal.archive.tar: backup backup.internal.archive backup.internal.context backup.internal.create \
-                backup.internal.manifest backup.internal.repository backup.internal.restore backup.internal.verify
+                backup.internal.manifest backup.internal.pieces backup.internal.repository backup.internal.restore backup.internal.verify
             backup.internal.catalog: backup backup.internal.http backup.internal.jobs backup.internal.replacement
             backup.internal.cluster: backup
             backup.internal.cluster.restore: backup.internal.cluster
             backup.internal.context: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
                 backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.replacement backup.internal.repository backup.internal.restore \
-                backup.internal.retention backup.internal.schedule backup.internal.verify
+                backup.internal.node backup.internal.pieces backup.internal.replacement backup.internal.repository backup.internal.restore \
+                backup.internal.retention backup.internal.schedule backup.internal.series backup.internal.verify
             backup.internal.create: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node \
                 backup.internal.schedule
             backup.internal.deletion: backup.internal.http backup.internal.jobs
@@ -65,26 +65,30 @@ class ArchitectureTest {
                 backup.store backup.store.file backup.store.s3
             backup.internal.encryption: backup backup.internal.archive backup.internal.archive.tar backup.internal.catalog \
                 backup.internal.cluster backup.internal.create backup.internal.http backup.internal.jobs backup.internal.manifest \
-                backup.internal.names backup.internal.repository backup.internal.restore backup.internal.verify
+                backup.internal.names backup.internal.pieces backup.internal.repository backup.internal.restore backup.internal.series \
+                backup.internal.verify
             backup.internal.host: backup backup.directory backup.internal.archive backup.internal.archive.tar backup.internal.cluster \
                 backup.internal.cluster.restore backup.internal.create backup.internal.jobs backup.internal.restore
             backup.internal.http: backup backup.internal.cluster backup.internal.node
             backup.internal.jobs: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.node \
                 backup.internal.schedule
             backup.internal.manifest: backup backup.internal.catalog backup.internal.cluster backup.internal.context backup.internal.create \
-                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.node backup.internal.replacement \
-                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify
+                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.node backup.internal.pieces \
+                backup.internal.replacement backup.internal.repository backup.internal.restore backup.internal.retention \
+                backup.internal.schedule backup.internal.series backup.internal.verify
             backup.internal.metrics: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.jobs \
                 backup.internal.node
             backup.internal.names: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
                 backup.internal.context backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs \
-                backup.internal.manifest backup.internal.metrics backup.internal.replacement backup.internal.repository \
-                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify
+                backup.internal.manifest backup.internal.metrics backup.internal.pieces backup.internal.replacement \
+                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule \
+                backup.internal.series backup.internal.verify
             backup.internal.node: backup backup.internal.cluster
             backup.internal.replacement: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node
             backup.internal.repository: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
                 backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.retention backup.internal.verify
+                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.retention backup.internal.series \
+                backup.internal.verify
             backup.internal.restore: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http \
                 backup.internal.jobs backup.internal.node backup.internal.schedule
             backup.internal.retention: backup backup.internal.catalog backup.internal.cluster backup.internal.deletion backup.internal.jobs \
@@ -99,13 +103,13 @@ class ArchitectureTest {
             backup.spi: backup backup.directory backup.internal.archive backup.internal.catalog backup.internal.cluster \
                 backup.internal.cluster.restore backup.internal.context backup.internal.create backup.internal.host backup.internal.http \
                 backup.internal.jobs backup.internal.manifest backup.internal.names backup.internal.node backup.internal.replacement \
-                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify \
-                backup.location backup.peer backup.store.s3
+                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule \
+                backup.internal.series backup.internal.verify backup.location backup.peer backup.store.s3
             backup.store: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
                 backup.internal.create backup.internal.deletion backup.internal.host backup.internal.http backup.internal.jobs \
-                backup.internal.manifest backup.internal.metrics backup.internal.names backup.internal.node backup.internal.replacement \
-                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.verify \
-                backup.spi backup.store.file backup.store.s3
+                backup.internal.manifest backup.internal.metrics backup.internal.names backup.internal.node backup.internal.pieces \
+                backup.internal.replacement backup.internal.repository backup.internal.restore backup.internal.retention \
+                backup.internal.schedule backup.internal.series backup.internal.verify backup.spi backup.store.file backup.store.s3
             backup.store.file: backup.internal.http backup.internal.repository backup.internal.task
             backup.store.s3: backup.internal.repository
             cluster: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.restore backup.peer backup.spi \
@@ -126,16 +130,17 @@ class ArchitectureTest {
                 ops.admin ops.health ops.scrape
             json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.deletion \
                 backup.internal.encryption backup.internal.http backup.internal.jobs backup.internal.manifest backup.internal.metrics \
-                backup.internal.replacement backup.internal.repository backup.internal.restore backup.internal.retention \
-                backup.internal.schedule backup.internal.task cluster.internal http http.internal openapi ops.admin ops.cluster ops.health \
-                ops.scrape schema secrets task
+                backup.internal.names backup.internal.replacement backup.internal.repository backup.internal.restore \
+                backup.internal.retention backup.internal.schedule backup.internal.task cluster.internal http http.internal openapi \
+                ops.admin ops.cluster ops.health ops.scrape schema secrets task
             library: backup netty
             log: accesslog backup backup.directory backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
                 backup.internal.create backup.internal.deletion backup.internal.encryption backup.internal.http backup.internal.jobs \
-                backup.internal.metrics backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.schedule \
-                backup.internal.state backup.internal.task backup.internal.verify backup.store.s3 cluster.internal concurrent file.internal \
-                health.internal metrics metrics.internal netty netty.internal.dispatch netty.internal.server netty.internal.tls ops \
-                ops.admin ops.cluster ops.health ops.scrape secrets settings
+                backup.internal.metrics backup.internal.node backup.internal.pieces backup.internal.replacement backup.internal.restore \
+                backup.internal.schedule backup.internal.series backup.internal.state backup.internal.task backup.internal.verify \
+                backup.store.s3 cluster.internal concurrent file.internal health.internal metrics metrics.internal netty \
+                netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster ops.health ops.scrape secrets \
+                settings
             metrics: backup backup.internal.metrics backup.internal.schedule metrics.internal netty ops ops.admin ops.cluster ops.health \
                 ops.scrape
             metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape

@@ -1,0 +1,286 @@
+package dev.outrigger.backup.internal.series;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.internal.create.BackupConflictException;
+import dev.outrigger.backup.internal.create.BackupOutcome;
+import dev.outrigger.backup.internal.deletion.BackupDeletion;
+import dev.outrigger.backup.internal.deletion.BackupExpiration;
+import dev.outrigger.backup.internal.deletion.GcResult;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.internal.names.RunId;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.retention.RetentionRule;
+import dev.outrigger.backup.internal.verify.BackupVerifier;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sweeps, attempts and retention in a series, with tiny pieces, and other processes at chosen steps. */
+class SeriesTest {
+
+    private static final String CONTENT = "the content of a large file. ".repeat(200);
+
+    private TestLocation location;
+
+    @BeforeEach
+    void open(@TempDir Path directory) throws IOException {
+        location = new TestLocation(directory);
+        location.pieces = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
+        location.tables.put("users", Map.of("0/data", CONTENT));
+    }
+
+    @Test
+    void nothingIsRemovedWhileAMemberIsUnfinished() throws Exception {
+        location.backup("b1");
+        location.crashAfter("COMMIT shard-0-users-b2.pieces", "node-1", "b2");
+        List<StoredObject> before = pieces();
+
+        delete("b1");
+        location.collectGarbage("job-b2");
+        assertThat(pieces()).isEqualTo(before);
+
+        location.attempt(location.store, "node-1", "b2").run();
+        location.collectGarbage();
+        assertThat(location.verify("b2").isFine()).isTrue();
+        assertThatOnlyTheRunsRemainOf("b2");
+    }
+
+    @Test
+    void theDryRunOfACollectionCountsThePiecesOfADeadWriter() throws Exception {
+        location.crashAfter("COMMIT shard-0-users-b1.pieces", "node-1", "b1");
+
+        GcResult dry = location.dryCollection().run(Optional.empty());
+        assertThat(pieces()).isNotEmpty();
+        GcResult real = location.collectGarbage();
+
+        assertThat(dry).isEqualTo(real);
+        assertThat(pieces()).isEmpty();
+    }
+
+    @Test
+    void aWriterThatBeginsBetweenTheListingsKeepsThePiecesOfItsDeletedBase() throws Exception {
+        location.backup("b1");
+        MemoryStore paused = before(Operation.READ, TestLocation.manifestName("b1"), () -> {
+            location.backup("b2");
+            new BackupDeletion(location.context(), location.repository(location.store)).begin(new BackupId("b1"), true);
+        });
+
+        new Sweep(location.context(), location.repository(paused), JobControl.NONE).runAll(Set.of());
+
+        assertThat(manifest("b2").addedBytes()).isLessThan(manifest("b2").sizeBytes());
+        assertThat(location.verify("b2").isFine()).isTrue();
+    }
+
+    @Test
+    void aBaseThatIsDeletedDuringABackupCostsOnlyAnUpload() throws Exception {
+        location.backup("b1");
+
+        location.attempt(before(Operation.READ, "shard-0-users-b1.pieces", () -> delete("b1")), "node-1", "b2", "users")
+                .run();
+
+        assertThat(manifest("b2").addedBytes()).isEqualTo(manifest("b2").sizeBytes());
+        assertThat(location.verify("b2").isFine()).isTrue();
+    }
+
+    @Test
+    void piecesWithoutAMemberFileStayAndCountAsOrphans() throws Exception {
+        location.backup("b1");
+        location.store
+                .pieces()
+                .delete(new SeriesFile.Member(manifest("b1").series().orElseThrow(), new BackupId("b1")).file());
+        List<StoredObject> before = pieces();
+
+        delete("b1");
+
+        assertThat(location.collectGarbage().orphans()).isEqualTo(before.size());
+        assertThat(pieces()).isEqualTo(before);
+    }
+
+    @Test
+    void aBackupWhoseSeriesIsFoundDamagedMeanwhileBeginsAgainInAnother() throws Exception {
+        location.backup("b1");
+
+        location.attempt(before(Operation.COMMIT, "shard-0-users-b2.pieces", () -> damage("b1")), "node-1", "b2")
+                .run();
+
+        assertThat(manifest("b2").series()).isNotEqualTo(manifest("b1").series());
+        assertThat(location.verify("b2").isFine()).isTrue();
+        assertThatOnlyTheRunsRemainOf("b1", "b2");
+    }
+
+    @Test
+    void retentionDoesNotCountOnABackupThatWasCommittedRightAfterDamageWasFound() throws Exception {
+        PieceSettings incremental = location.pieces;
+        location.pieces = PieceSettings.NONE;
+        location.backup("good");
+        location.pieces = incremental;
+        location.backup("b1");
+
+        location.attempt(
+                        before(Operation.PUT_IF_ABSENT, TestLocation.manifestName("b2"), () -> damage("b1")),
+                        "node-1",
+                        "b2")
+                .run();
+        new BackupExpiration(location.context(), location.repository(location.store), JobControl.NONE)
+                .run(Optional.of(new RetentionRule(TestLocation.RULE, 1, Optional.empty())));
+
+        assertThat(location.verify("b2").isFine()).isFalse();
+        assertThat(location.listedIds()).contains("good");
+    }
+
+    @Test
+    void aPieceThatIsRemovedBeforeTheCommitFailsTheBackup() throws Exception {
+        MemoryStore store = before(
+                Operation.COMMIT,
+                "shard-0-users-b1.pieces",
+                () -> location.store.pieces().delete(pieces().get(0).name()));
+
+        assertThatThrownBy(() -> location.attempt(store, "node-1", "b1").run())
+                .isInstanceOf(BackupConflictException.class)
+                .hasMessageContaining("is missing");
+
+        assertThat(location.listedIds()).isEmpty();
+        assertThat(pieces()).isEmpty();
+    }
+
+    @Test
+    void aResumedBackupWritesATableAgainIfOneOfItsPiecesHasRotted() throws Exception {
+        location.crashAfter("COMMIT shard-0-empty-b1.pieces", "node-1", "b1", "users", "empty");
+        for (StoredObject piece : pieces()) {
+            location.store.pieces().changeUnnoticed(piece.name(), new byte[(int) piece.bytes()]);
+        }
+
+        location.attempt(location.store, "node-1", "b1", "users", "empty").run();
+
+        assertThat(location.verify("b1").isFine()).isTrue();
+    }
+
+    @Test
+    void aBaseThatIsOnlyAcceptedWithoutASignatureIsNotUsed() throws Exception {
+        location.backup("b1");
+        TestLocation signed = location.withKey(
+                ManifestSigner.with(SigningKey.of(new byte[16])).acceptingUnsigned());
+        signed.pieces = location.pieces;
+
+        signed.backup("b2");
+
+        assertThat(manifest("b2").series()).isNotEqualTo(manifest("b1").series());
+    }
+
+    @Test
+    void aShardThatFillsTheStoreGivesItsSpaceBack() throws Exception {
+        MemoryStore small = location.store.newClient();
+        small.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (Set.of(Operation.CREATE, Operation.PUT_IF_ABSENT, Operation.REPLACE)
+                                .contains(operation)
+                        && pieces().size() >= 5) {
+                    throw new StoreFullException("full", Location.parse("s3://bucket/full"), null);
+                }
+            }
+        });
+
+        BackupOutcome outcome =
+                location.attempt(small, "node-1", "b1", "users", "empty").run();
+
+        assertThat(outcome.status()).isEqualTo("partial");
+        assertThatOnlyTheRunsRemainOf("b1");
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    /** Returns a store whose user is paused once, while another process takes a step. */
+    private MemoryStore before(Operation when, String file, Step step) {
+        AtomicBoolean done = new AtomicBoolean();
+        MemoryStore store = location.store.newClient();
+        store.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) {
+                if (operation == when && name.equals(file) && !done.getAndSet(true)) {
+                    assertThatCode(step::run).doesNotThrowAnyException();
+                }
+            }
+        });
+        return store;
+    }
+
+    /** Lets the pieces of the content of a backup rot, and a verification find that. */
+    private void damage(String id) throws Exception {
+        RunId run = manifest(id)
+                .table(new TableName("users"))
+                .orElseThrow()
+                .shards()
+                .get(0)
+                .pieces()
+                .orElseThrow()
+                .runs()
+                .get(0);
+        for (StoredObject piece : pieces()) {
+            PieceName name = PieceName.parse(piece.name()).orElseThrow();
+            if (name.run().equals(run) && name.number() == 2) {
+                location.store.pieces().changeUnnoticed(piece.name(), new byte[(int) piece.bytes()]);
+            }
+        }
+        BackupVerifier verifier =
+                new BackupVerifier(location.context(), location.repository(location.store), JobControl.NONE);
+        assertThat(verifier.verify(new BackupId(id)).newDamage()).isTrue();
+    }
+
+    private void delete(String id) throws Exception {
+        BackupDeletion deletion = new BackupDeletion(location.context(), location.repository(location.store));
+        deletion.begin(new BackupId(id), true);
+        deletion.finish(new BackupId(id), JobControl.NONE);
+    }
+
+    private void assertThatOnlyTheRunsRemainOf(String... ids) throws Exception {
+        Set<RunId> named = new HashSet<>();
+        for (String id : ids) {
+            manifest(id).runs().forEach(named::add);
+        }
+        assertThat(pieces().stream()
+                        .map(piece ->
+                                PieceName.parse(piece.name()).orElseThrow().run()))
+                .hasSameElementsAs(named);
+    }
+
+    private Manifest manifest(String id) throws Exception {
+        return location.repository(location.store)
+                .manifests()
+                .read(new BackupId(id))
+                .orElseThrow();
+    }
+
+    private List<StoredObject> pieces() throws IOException {
+        return location.store.pieces().list("", "", 1_000).stream()
+                .filter(object -> PieceName.parse(object.name()).isPresent())
+                .toList();
+    }
+}
