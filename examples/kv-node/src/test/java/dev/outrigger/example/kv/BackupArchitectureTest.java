@@ -45,7 +45,7 @@ class BackupArchitectureTest {
         assertThat(callers(call -> call.getTargetOwner().isAssignableTo(STORE.getName()))
                         .filter(outside("tool"))
                         .map(JavaClass::getPackageName))
-                .containsOnly(ROOT + "internal.repository");
+                .containsOnly(ROOT + "internal.repository", ROOT + "internal.pieces");
     }
 
     @Test
@@ -65,18 +65,18 @@ class BackupArchitectureTest {
     @Test
     void onlyTheRepositoryHasTheSigningKey() {
         assertThat(users(type("internal.manifest.ManifestSigner"))
-                        .filter(outside("internal.repository", "internal.manifest"))
+                        .filter(outside("internal.repository", "internal.pieces", "internal.manifest"))
                         .map(BackupArchitectureTest::file))
                 .containsOnly("BackupKeys", "CatalogJson", "OpenLocation");
     }
 
     @Test
-    void twoClassesDeleteAtALocation() {
+    void threeClassesDeleteAtALocation() {
         assertThat(callers(call -> call.getTargetOwner().isAssignableTo(STORE.getName())
                                 && Set.of("delete", "removeUnfinished").contains(call.getName()))
                         .filter(caller -> !caller.isAssignableTo(STORE.getName()))
                         .map(BackupArchitectureTest::file))
-                .containsOnly("FileRemoval", "Records");
+                .containsOnly("FileRemoval", "PieceStore", "Records");
     }
 
     /** A marker and the result of a verification contain names, which are read as they are. */

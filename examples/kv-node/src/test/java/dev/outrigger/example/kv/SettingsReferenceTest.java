@@ -81,6 +81,7 @@ class SettingsReferenceTest {
     private static final Map<String, String> FIELDS = Map.ofEntries(
             entry("OpsSidecarBuilder.listen", "address"),
             entry("OpsSidecarBuilder.listener", "listeners"),
+            entry("BackupPolicy.incremental", "seriesLength"),
             entry("OpsSidecarBuilder.auth", "authenticator"),
             entry("OpsSidecarBuilder.anonymous", "anonymousPaths"),
             entry("OpsSidecarBuilder.allow", "allowed"),
