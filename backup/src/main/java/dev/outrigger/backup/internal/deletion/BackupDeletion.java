@@ -37,7 +37,7 @@ import java.util.function.Function;
  *              one write: the backup is deleted
  * </pre>
  *
- * <p>A {@link Sweep} then removes the pieces that no other backup needs. If the process dies before it, the next garbage collection does.
+ * <p>A sweep then removes the pieces that no other backup needs. If the process dies before it, the next garbage collection does.
  *
  * <p>A backup that is being restored is not deleted: see {@link BackupMarkers}.
  *

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.pieces;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.outrigger.backup.internal.context.Interrupts;
 import java.io.Closeable;
 import java.io.IOException;
