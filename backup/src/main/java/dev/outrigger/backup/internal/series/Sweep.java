@@ -109,8 +109,12 @@ public final class Sweep {
     private void sweep(PieceStore pieces, List<SeriesId> series, Set<BackupId> deleted) throws IOException {
         Set<SeriesId> stopped = new HashSet<>();
         ApproximateSet runs = new ApproximateSet(context.random().nextLong());
+        // A backup that has lost its member file still needs what it shares. Its own pieces tell that it exists.
+        Set<SeriesFile.Member> users = new LinkedHashSet<>();
+        pieces.forEach(series, (name, length) -> users.add(new SeriesFile.Member(name.series(), name.writer())));
         Set<SeriesFile.Member> listed = pieces.members(series);
-        for (SeriesFile.Member member : listed) {
+        users.addAll(listed);
+        for (SeriesFile.Member member : users) {
             control.throwIfStopped();
             if (!stopped.contains(member.series()) && !deleted.contains(member.id()) && !collectRuns(member, runs)) {
                 stopped.add(member.series());

@@ -19,12 +19,15 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RunId;
 import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.retention.RetentionRule;
 import dev.outrigger.backup.internal.verify.BackupVerifier;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -38,6 +41,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sweeps, attempts and retention in a series, with tiny pieces, and other processes at chosen steps. */
 class SeriesTest {
@@ -212,6 +217,23 @@ class SeriesTest {
         assertThatOnlyTheRunsRemainOf("b1");
     }
 
+    @Test
+    void aBackupThatHasLostItsMemberFileKeepsThePiecesThatItShares() throws Exception {
+        location.backup("b1");
+        location.backup("b2");
+        location.store
+                .pieces()
+                .delete(new SeriesFile.Member(manifest("b2").series().orElseThrow(), new BackupId("b2")).file());
+
+        delete("b1");
+
+        assertThat(location.verify("b2").isFine()).isTrue();
+    }
+
+    private BackupVerifier verifier() {
+        return new BackupVerifier(location.context(), location.repository(location.store), JobControl.NONE);
+    }
+
     @FunctionalInterface
     private interface Step {
         void run() throws Exception;
@@ -249,9 +271,7 @@ class SeriesTest {
                 location.store.pieces().changeUnnoticed(piece.name(), new byte[(int) piece.bytes()]);
             }
         }
-        BackupVerifier verifier =
-                new BackupVerifier(location.context(), location.repository(location.store), JobControl.NONE);
-        assertThat(verifier.verify(new BackupId(id)).newDamage()).isTrue();
+        assertThat(verifier().verify(new BackupId(id)).newDamage()).isTrue();
     }
 
     private void delete(String id) throws Exception {
