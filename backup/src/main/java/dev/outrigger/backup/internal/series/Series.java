@@ -85,16 +85,21 @@ public final class Series {
      * @param parallelShards as for {@link BackupRepository#stat(List, int)}
      */
     public Optional<Damage> findMissing(List<ManifestShard> shards, int parallelShards) throws IOException {
-        ApproximateSet listed = new ApproximateSet(id.hashCode());
-        pieces.forEach(List.of(id), (name, bytes) -> listed.add(name + " " + bytes));
-        PieceStore.Check check = piece -> listed.mayContain(piece.name() + " " + piece.bytes())
-                ? Optional.empty()
-                : piece.findDamage(pieces.stat(piece.name()));
+        PieceStore.Check check = checkByListing();
         List<Callable<Optional<Damage>>> work = new ArrayList<>();
         shards.forEach(shard ->
                 work.add(() -> pieces.findDamage(shard, check).map(reason -> new Damage(shard, reason))));
         return BackupRepository.requestThreads("lookup", parallelShards).runIo(work).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
+    }
+
+    /** Lists the pieces, and returns a check for those that are missing or have another length. */
+    public PieceStore.Check checkByListing() throws IOException {
+        ApproximateSet listed = new ApproximateSet(id.hashCode());
+        pieces.forEach(List.of(id), (name, bytes) -> listed.add(name + " " + bytes));
+        return piece -> listed.mayContain(piece.name() + " " + piece.bytes())
+                ? Optional.empty()
+                : piece.findDamage(pieces.stat(piece.name()));
     }
 }

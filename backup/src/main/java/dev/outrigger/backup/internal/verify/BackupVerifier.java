@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.verify;
 
+import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
@@ -103,7 +104,8 @@ public final class BackupVerifier {
         boolean knownBefore = earlier.stream().anyMatch(name -> !name.outcome().isFine());
         List<VerificationName> replaceable =
                 earlier.stream().filter(name -> !standing.containsKey(name)).toList();
-        List<VerificationResult> others = share(result);
+        List<VerificationResult> others = share(
+                result, Optional.of(new TransferControl(context.throttle(), bytes -> {}, control::throwIfStopped)));
         return new Verified(
                 result, !result.isFine() && !knownBefore, store(result, result.outcome(), replaceable), others);
     }
@@ -111,15 +113,17 @@ public final class BackupVerifier {
     /**
      * Stores the damage of an incremental backup for the others that it affects, and returns their results.
      *
+     * @param reading as for {@link SharedDamage}
      * @throws IOException if the store fails for the moment. The own result must not be stored then, or nobody would try again
      */
-    private List<VerificationResult> share(VerificationResult result) throws IOException {
+    private List<VerificationResult> share(VerificationResult result, Optional<TransferControl> reading)
+            throws IOException {
         List<VerificationResult> others = new ArrayList<>();
         try {
             Optional<Manifest> backup =
                     result.outcome() == Outcome.DAMAGED ? repository.manifests().read(result.id()) : Optional.empty();
             if (backup.isPresent()) {
-                others.addAll(new SharedDamage(repository).mark(backup.get(), result.findings()));
+                others.addAll(new SharedDamage(repository, reading).mark(backup.get(), result.findings()));
             }
             for (VerificationResult other : others) {
                 logDamage(other);
@@ -165,7 +169,7 @@ public final class BackupVerifier {
             List<DamagedFile> found = List.of(verification.damagedFile(file, reason));
             VerificationResult result = VerificationResult.of(id, manifest.get().token(), found.size(), found);
             logDamage(result);
-            List<VerificationResult> results = share(result);
+            List<VerificationResult> results = share(result, Optional.empty());
             store(result, result.outcome(), List.of());
             results.add(result);
             return results;

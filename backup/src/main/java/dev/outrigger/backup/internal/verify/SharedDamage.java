@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.verify;
 
+import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -11,10 +12,12 @@ import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.pieces.Piece;
+import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.series.Series;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,12 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Tells who else is affected by the damage of an incremental backup.
  *
  * <pre>
- *   mark the series ──► find the backups whose lists name the piece ──► store their results ──► store the finder's own result
+ *   mark the series ──► check the rest of each damaged shard ──► find the backups whose lists name a damaged piece ──► store their results
+ *     ──► store the finder's own result
  * </pre>
  *
  * <p>The mark comes first, and ends the series. A backup that is running may have used the piece, and is not found here; so in a marked series
@@ -38,15 +43,21 @@ import java.util.Set;
  */
 final class SharedDamage {
 
+    /** Bounds the memory. A backup that has none of so many damaged pieces is left to its own verification. */
+    private static final int MAX_PIECES = 10_000;
+
     private final BackupRepository repository;
+    private final Optional<TransferControl> reading;
 
     /** The reasons, by the damaged pieces. */
     private final Map<PieceName, String> reasons = new HashMap<>();
 
     private final Set<RunId> runs = new HashSet<>();
 
-    SharedDamage(BackupRepository repository) {
+    /** @param reading present if the pieces of a damaged shard may be read; otherwise a listing tells which are missing */
+    SharedDamage(BackupRepository repository, Optional<TransferControl> reading) {
         this.repository = repository;
+        this.reading = reading;
     }
 
     /**
@@ -63,10 +74,12 @@ final class SharedDamage {
         repository.pieces().add(new SeriesFile.DamageMark(series.get()));
         findings.forEach(
                 finding -> Piece.namedBy(finding.reason()).ifPresent(piece -> reasons.put(piece, finding.reason())));
-        reasons.keySet().forEach(piece -> runs.add(piece.run()));
         List<VerificationResult> results = new ArrayList<>();
         if (!reasons.isEmpty()) {
-            new Series(repository, series.get()).forEachBackup(repository.manifests(), other -> {
+            Series all = new Series(repository, series.get());
+            addHiddenPieces(all, damaged, findings);
+            reasons.keySet().forEach(piece -> runs.add(piece.run()));
+            all.forEachBackup(repository.manifests(), other -> {
                 List<DamagedFile> found = other.id().equals(damaged.id()) ? List.of() : findingsOf(other);
                 if (!found.isEmpty() && !isKnown(other.id(), found)) {
                     // A wrong hash needs no key to be found, and none to be found gone.
@@ -78,12 +91,37 @@ final class SharedDamage {
         return results;
     }
 
+    /** A reader stops at the first damaged piece of a shard. Other backups may share only later ones: the very first has the time of its backup. */
+    private void addHiddenPieces(Series series, Manifest damaged, List<DamagedFile> findings) throws IOException {
+        PieceStore pieces = repository.pieces();
+        PieceStore.Check check =
+                reading.isPresent() ? piece -> pieces.findDamage(piece, reading.get()) : series.checkByListing();
+        PieceStore.Check collect = piece -> {
+            if (reasons.size() < MAX_PIECES && !reasons.containsKey(piece.name())) {
+                check.findDamage(piece).ifPresent(reason -> reasons.put(piece.name(), reason));
+            }
+            return Optional.empty();
+        };
+        Set<ObjectName> lists = findings.stream().map(DamagedFile::file).collect(Collectors.toSet());
+        for (ManifestTable table : damaged.tables()) {
+            for (ManifestShard shard : table.shards()) {
+                try {
+                    if (lists.contains(shard.file().name())) {
+                        findDamage(shard, collect);
+                    }
+                } catch (StoreException e) {
+                    // A piece that can never be read must not keep the known damage from being stored.
+                }
+            }
+        }
+    }
+
     private List<DamagedFile> findingsOf(Manifest backup) throws IOException {
         List<DamagedFile> found = new ArrayList<>();
         for (ManifestTable table : backup.tables()) {
             for (ManifestShard shard : table.shards()) {
                 if (!Collections.disjoint(runs, shard.pieces().orElseThrow().runs())) {
-                    findDamage(shard)
+                    findDamage(shard, piece -> Optional.ofNullable(reasons.get(piece.name())))
                             .ifPresent(reason -> found.add(
                                     DamagedFile.of(shard.file().name(), reason).withShardName(shard.name())));
                 }
@@ -92,13 +130,10 @@ final class SharedDamage {
         return found;
     }
 
-    private Optional<String> findDamage(ManifestShard shard) throws IOException {
+    private Optional<String> findDamage(ManifestShard shard, PieceStore.Check check) throws IOException {
         try {
             // A list that is gone belongs to a backup that was just deleted, or has damage of its own.
-            return repository
-                    .pieces()
-                    .findDamage(shard, piece -> Optional.ofNullable(reasons.get(piece.name())))
-                    .filter(reasons::containsValue);
+            return repository.pieces().findDamage(shard, check).filter(reasons::containsValue);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Interrupts.toIoException(e);
@@ -112,13 +147,14 @@ final class SharedDamage {
 
     /** Tells whether a stored result has these files. It may have more, and another one would hide them. */
     private boolean isKnown(BackupId id, List<DamagedFile> found) throws IOException {
-        Set<DamagedFile> unknown = new HashSet<>(found);
+        Set<ObjectName> unknown = found.stream().map(DamagedFile::file).collect(Collectors.toCollection(HashSet::new));
         for (VerificationName name : repository.verifications().of(id)) {
             if (name.outcome() == VerificationName.Outcome.DAMAGED) {
                 repository
                         .verifications()
                         .read(name)
-                        .ifPresent(stored -> stored.result().findings().forEach(unknown::remove));
+                        .ifPresent(stored ->
+                                stored.result().findings().forEach(finding -> unknown.remove(finding.file())));
             }
         }
         return unknown.isEmpty();

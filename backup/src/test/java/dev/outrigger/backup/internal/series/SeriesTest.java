@@ -230,6 +230,32 @@ class SeriesTest {
         assertThat(location.verify("b2").isFine()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDamagedPieceOfOneBackupDoesNotHideThoseThatItShares(boolean foundByRestore) throws Exception {
+        location.backup("b1");
+        List<StoredObject> ofFirst = pieces();
+        location.backup("b2");
+        for (StoredObject piece : ofFirst) {
+            if (foundByRestore) {
+                location.store.pieces().delete(piece.name());
+            } else {
+                location.store.pieces().changeUnnoticed(piece.name(), new byte[(int) piece.bytes()]);
+            }
+        }
+
+        if (foundByRestore) {
+            DamagedFile first = location.verify("b1").findings().get(1);
+            verifier().recordDamage(new BackupId("b1"), first.file(), first.reason());
+        } else {
+            verifier().verify(new BackupId("b1"));
+        }
+
+        assertThat(location.repository(location.store).verifications().of(new BackupId("b2")))
+                .extracting(VerificationName::outcome)
+                .containsExactly(VerificationName.Outcome.DAMAGED);
+    }
+
     private BackupVerifier verifier() {
         return new BackupVerifier(location.context(), location.repository(location.store), JobControl.NONE);
     }
