@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Chooses the series of a backup whose lock was just written. A new series is always safe, and costs an upload of everything. So each doubt
@@ -137,9 +139,18 @@ public final class SeriesChoice {
         return Optional.empty();
     }
 
+    /** The store may have taken the result of a verification, and refused or lost the mark. */
+    private boolean hasDamagedMember(SeriesId series) throws IOException {
+        Set<BackupId> ids = new Series(repository, series)
+                .members().stream().map(SeriesFile.Member::id).collect(Collectors.toSet());
+        return repository.verifications().of(ids).values().stream()
+                .flatMap(List::stream)
+                .anyMatch(result -> result.outcome() == VerificationName.Outcome.DAMAGED);
+    }
+
     /** Tells why a backup must not rest on the pieces of a series. */
     private Optional<String> whyUnsafe(SeriesId series) throws IOException {
-        if (repository.pieces().isDamaged(series)) {
+        if (repository.pieces().isDamaged(series) || hasDamagedMember(series)) {
             return Optional.of("has a damaged backup");
         }
         // The lock file tells the time and the period of the bucket. The clock of this node does not matter.

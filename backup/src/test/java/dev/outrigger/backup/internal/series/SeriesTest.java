@@ -256,6 +256,19 @@ class SeriesTest {
                 .containsExactly(VerificationName.Outcome.DAMAGED);
     }
 
+    @Test
+    void aDamagedBackupEndsItsSeriesEvenWithoutTheMark() throws Exception {
+        location.backup("b1");
+        damage("b1");
+        location.store
+                .pieces()
+                .delete(new SeriesFile.DamageMark(manifest("b1").series().orElseThrow()).file());
+
+        location.backup("b2");
+
+        assertThat(location.verify("b2").isFine()).isTrue();
+    }
+
     private BackupVerifier verifier() {
         return new BackupVerifier(location.context(), location.repository(location.store), JobControl.NONE);
     }
