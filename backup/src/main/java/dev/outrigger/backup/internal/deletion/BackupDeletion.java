@@ -37,7 +37,7 @@ import java.util.function.Function;
  *              one write: the backup is deleted
  * </pre>
  *
- * <p>A sweep then removes the pieces that no other backup needs. If the process dies before it, the next garbage collection does.
+ * <p>A sweep removes the pieces that no other backup needs. It runs before the last step, so that the next attempt repeats it.
  *
  * <p>A backup that is being restored is not deleted: see {@link BackupMarkers}.
  *
@@ -205,6 +205,7 @@ public final class BackupDeletion {
                     withoutFiles.add(id);
                 }
             }
+            report.sweepEarly(); // While the tombstones still tell the next attempt their series.
             finish(withoutFiles, report);
         }
         return report.finish(0);

@@ -29,11 +29,13 @@ final class RemovalReport {
     /** The series that need a sweep. */
     private final Set<SeriesId> unswept = new LinkedHashSet<>();
 
+    private final boolean isDryRun;
     private boolean sweepsAll;
 
     RemovalReport(BackupContext context, BackupRepository repository, JobControl control) {
         this.sweep = new Sweep(context, repository, control);
         this.control = control;
+        this.isDryRun = repository.isDryRun();
         this.files = repository.removal(control);
     }
 
@@ -75,7 +77,13 @@ final class RemovalReport {
         sweepsAll = true;
     }
 
-    /** Sweeps once, after all files are removed: a dry run would count a piece in each sweep. */
+    /** Sweeps now, except in a dry run, which would count a piece in each sweep. */
+    void sweepEarly() throws IOException {
+        if (!isDryRun) {
+            sweep();
+        }
+    }
+
     private void sweep() throws IOException {
         Set<BackupId> gone = new HashSet<>(deleted);
         gone.addAll(givenUp);
@@ -84,6 +92,8 @@ final class RemovalReport {
         } else {
             sweep.run(unswept, gone);
         }
+        sweepsAll = false;
+        unswept.clear();
     }
 
     /** Removes the pieces that the deleted backups do not need any more, and returns what was done. */

@@ -269,6 +269,28 @@ class SeriesTest {
         assertThat(location.verify("b2").isFine()).isTrue();
     }
 
+    @Test
+    void theNextAttemptAtADeletionRemovesThePiecesThatAreLeft() throws Exception {
+        location.backup("b1");
+        BackupId id = new BackupId("b1");
+        MemoryStore failing = location.store.newClient();
+        failing.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.DELETE && name.startsWith("pieces/")) {
+                    throw new StoreException(StoreException.Kind.WAIT, "slow down");
+                }
+            }
+        });
+        BackupDeletion first = new BackupDeletion(location.context(), location.repository(failing));
+        first.begin(id, true);
+        assertThatThrownBy(() -> first.finish(id, JobControl.NONE)).isInstanceOf(StoreException.class);
+
+        new BackupDeletion(location.context(), location.repository(location.store)).finish(id, JobControl.NONE);
+
+        assertThat(pieces()).isEmpty();
+    }
+
     private BackupVerifier verifier() {
         return new BackupVerifier(location.context(), location.repository(location.store), JobControl.NONE);
     }
