@@ -228,7 +228,9 @@ public final class BackupAttempt {
         removal.removeUnused(snapshots.writtenObjects().all(), decided);
         Set<SeriesId> left = Stream.concat(lock.flatMap(LockRecord::series).stream(), snapshots.joined().stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        decided.series().ifPresent(left::remove); // The collection after the backup sweeps that one.
+        if (decided.status() == ManifestStatus.COMPLETED) { // The pieces of a failed table may fill the store.
+            decided.series().ifPresent(left::remove); // The collection after the backup sweeps that one.
+        }
         BackupSeries.sweep(context, repository, left);
     }
 

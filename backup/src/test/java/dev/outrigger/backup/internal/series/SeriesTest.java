@@ -291,6 +291,26 @@ class SeriesTest {
         assertThat(pieces()).isEmpty();
     }
 
+    @Test
+    void theFinishedShardsOfATableThatFillsTheStoreGiveTheirSpaceBack() throws Exception {
+        location.tables.put("users", Map.of("0/data", CONTENT, "1/data", CONTENT));
+        MemoryStore small = location.store.newClient();
+        small.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.CREATE && name.startsWith("shard-1-users")) {
+                    throw new StoreFullException("full", Location.parse("s3://bucket/full"), null);
+                }
+            }
+        });
+
+        BackupOutcome outcome =
+                location.attempt(small, "node-1", "b1", "users", "empty").run();
+
+        assertThat(outcome.status()).isEqualTo("partial");
+        assertThatOnlyTheRunsRemainOf("b1");
+    }
+
     private BackupVerifier verifier() {
         return new BackupVerifier(location.context(), location.repository(location.store), JobControl.NONE);
     }
