@@ -7,10 +7,13 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RunId;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.s3.FakeS3;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
@@ -24,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -224,6 +228,38 @@ class IncrementalStoresTest {
             assertThat(runs.get(2)).isEqualTo(runs.get(0)).isNotEqualTo(runs.get(1));
             await().untilAsserted(
                             () -> assertThat(first.files(TestCluster.UPPER)).containsValue("n3".repeat(600_000)));
+        }
+    }
+
+    @Test
+    void membersWriteTheirShardsAgainIfTheSeriesIsMarkedDuringTheBackup() throws Exception {
+        try (TestCluster cluster = new TestCluster(
+                directory,
+                builder -> builder.policy(
+                        BackupPolicy.at(TestCluster.TEST_LOCATION).incremental(5)))) {
+            TestCluster.Node first = cluster.node("n1");
+            StoredManifests manifests = new StoredManifests(cluster.sharedStore, ManifestSigner.NONE);
+            first.post("/backup", TestNode.backupRequest("b1", RULE.substring(1)));
+            SeriesId series =
+                    manifests.read(new BackupId("b1")).orElseThrow().series().orElseThrow();
+            cluster.node("n2").store.setHook(new MemoryStore.Hook() {
+                @Override
+                public void after(MemoryStore.Operation operation, String name) throws IOException {
+                    if (operation == MemoryStore.Operation.COMMIT && name.endsWith(".pieces")) {
+                        cluster.sharedStore.pieces().replace(new SeriesFile.DamageMark(series).file(), new byte[0]);
+                    }
+                }
+            });
+
+            assertThat(first.post("/backup", TestNode.backupRequest("b2", RULE.substring(1))))
+                    .contains("\"status\":\"completed\"");
+
+            Manifest second = manifests.read(new BackupId("b2")).orElseThrow();
+            assertThat(second.series()).isPresent().isNotEqualTo(Optional.of(series));
+            String job = TestNode.jobIdOf(
+                    first.post("/backups/b2/verify", "{\"location\":\"" + TestCluster.TEST_LOCATION + "\"}"));
+            assertThat(first.await(job, "completed").object("result").string("status"))
+                    .isEqualTo("fine");
         }
     }
 

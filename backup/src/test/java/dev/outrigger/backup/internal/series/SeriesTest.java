@@ -311,6 +311,27 @@ class SeriesTest {
         assertThatOnlyTheRunsRemainOf("b1");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void thePolicyMayChangeBetweenAttempts(boolean wasIncremental) throws Exception {
+        PieceSettings incremental = location.pieces;
+        location.pieces = wasIncremental ? incremental : PieceSettings.NONE;
+        location.crashAfter(
+                "COMMIT shard-0-empty-b1" + (wasIncremental ? ".pieces" : ".tar.zst"),
+                "node-1",
+                "b1",
+                "users",
+                "empty");
+        location.pieces = wasIncremental ? PieceSettings.NONE : incremental;
+
+        location.attempt(location.store, "node-1", "b1", "users", "empty").run();
+
+        assertThat(location.collectGarbage().orphans()).isZero();
+        assertThat(manifest("b1").series().isPresent()).isNotEqualTo(wasIncremental);
+        assertThat(location.verify("b1").isFine()).isTrue();
+        assertThat(pieces().isEmpty()).isEqualTo(wasIncremental);
+    }
+
     private BackupVerifier verifier() {
         return new BackupVerifier(location.context(), location.repository(location.store), JobControl.NONE);
     }
