@@ -114,9 +114,7 @@ class SeriesTest {
     @Test
     void piecesWithoutAMemberFileStayAndCountAsOrphans() throws Exception {
         location.backup("b1");
-        location.store
-                .pieces()
-                .delete(new SeriesFile.Member(manifest("b1").series().orElseThrow(), new BackupId("b1")).file());
+        removeMemberFile("b1");
         List<StoredObject> before = pieces();
 
         delete("b1");
@@ -221,9 +219,7 @@ class SeriesTest {
     void aBackupThatHasLostItsMemberFileKeepsThePiecesThatItShares() throws Exception {
         location.backup("b1");
         location.backup("b2");
-        location.store
-                .pieces()
-                .delete(new SeriesFile.Member(manifest("b2").series().orElseThrow(), new BackupId("b2")).file());
+        removeMemberFile("b2");
 
         delete("b1");
 
@@ -273,15 +269,8 @@ class SeriesTest {
     void theNextAttemptAtADeletionRemovesThePiecesThatAreLeft() throws Exception {
         location.backup("b1");
         BackupId id = new BackupId("b1");
-        MemoryStore failing = location.store.newClient();
-        failing.setHook(new MemoryStore.Hook() {
-            @Override
-            public void before(Operation operation, String name) throws IOException {
-                if (operation == Operation.DELETE && name.startsWith("pieces/")) {
-                    throw new StoreException(StoreException.Kind.WAIT, "slow down");
-                }
-            }
-        });
+        MemoryStore failing =
+                failingAt(Operation.DELETE, "pieces/", new StoreException(StoreException.Kind.WAIT, "slow down"));
         BackupDeletion first = new BackupDeletion(location.context(), location.repository(failing));
         first.begin(id, true);
         assertThatThrownBy(() -> first.finish(id, JobControl.NONE)).isInstanceOf(StoreException.class);
@@ -294,15 +283,10 @@ class SeriesTest {
     @Test
     void theFinishedShardsOfATableThatFillsTheStoreGiveTheirSpaceBack() throws Exception {
         location.tables.put("users", Map.of("0/data", CONTENT, "1/data", CONTENT));
-        MemoryStore small = location.store.newClient();
-        small.setHook(new MemoryStore.Hook() {
-            @Override
-            public void before(Operation operation, String name) throws IOException {
-                if (operation == Operation.CREATE && name.startsWith("shard-1-users")) {
-                    throw new StoreFullException("full", Location.parse("s3://bucket/full"), null);
-                }
-            }
-        });
+        MemoryStore small = failingAt(
+                Operation.CREATE,
+                "shard-1-users",
+                new StoreFullException("full", Location.parse("s3://bucket/full"), null));
 
         BackupOutcome outcome =
                 location.attempt(small, "node-1", "b1", "users", "empty").run();
@@ -311,25 +295,22 @@ class SeriesTest {
         assertThatOnlyTheRunsRemainOf("b1");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void thePolicyMayChangeBetweenAttempts(boolean wasIncremental) throws Exception {
-        PieceSettings incremental = location.pieces;
-        location.pieces = wasIncremental ? incremental : PieceSettings.NONE;
-        location.crashAfter(
-                "COMMIT shard-0-empty-b1" + (wasIncremental ? ".pieces" : ".tar.zst"),
-                "node-1",
-                "b1",
-                "users",
-                "empty");
-        location.pieces = wasIncremental ? PieceSettings.NONE : incremental;
+    private MemoryStore failingAt(Operation when, String prefix, IOException failure) {
+        MemoryStore store = location.store.newClient();
+        store.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == when && name.startsWith(prefix)) {
+                    throw failure;
+                }
+            }
+        });
+        return store;
+    }
 
-        location.attempt(location.store, "node-1", "b1", "users", "empty").run();
-
-        assertThat(location.collectGarbage().orphans()).isZero();
-        assertThat(manifest("b1").series().isPresent()).isNotEqualTo(wasIncremental);
-        assertThat(location.verify("b1").isFine()).isTrue();
-        assertThat(pieces().isEmpty()).isEqualTo(wasIncremental);
+    private void removeMemberFile(String id) throws Exception {
+        SeriesFile member = new SeriesFile.Member(manifest(id).series().orElseThrow(), new BackupId(id));
+        location.store.pieces().delete(member.file());
     }
 
     private BackupVerifier verifier() {

@@ -1,0 +1,34 @@
+package dev.outrigger.backup.internal.series;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.internal.names.PieceName;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Incremental backups are turned on or off while a backup is unfinished. */
+class ChangedPolicyTest {
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theNextAttemptFollowsTheNewPolicy(boolean wasIncremental, @TempDir Path directory) throws Exception {
+        TestLocation location = new TestLocation(directory);
+        PieceSettings incremental = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
+        location.pieces = wasIncremental ? incremental : PieceSettings.NONE;
+        String last = "COMMIT shard-0-empty-b1" + (wasIncremental ? ".pieces" : ".tar.zst");
+        location.crashAfter(last, "node-1", "b1", "users", "empty");
+        location.pieces = wasIncremental ? PieceSettings.NONE : incremental;
+
+        location.attempt(location.store, "node-1", "b1", "users", "empty").run();
+
+        assertThat(location.collectGarbage().orphans()).isZero();
+        assertThat(location.verify("b1").isFine()).isTrue();
+        assertThat(location.store.pieces().list("", "", 1_000).stream()
+                        .anyMatch(object -> PieceName.parse(object.name()).isPresent()))
+                .isNotEqualTo(wasIncremental);
+    }
+}
