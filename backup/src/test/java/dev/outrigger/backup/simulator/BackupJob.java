@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.LocalTableWriter;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.util.List;
@@ -26,6 +27,10 @@ final class BackupJob extends SimulatedJob {
         super(node, "job-" + request.token());
         this.request = request;
         this.simulation = simulation;
+    }
+
+    BackupId backup() {
+        return request.id();
     }
 
     /** Returns the same job on a node with a copy of the volume. */
@@ -56,11 +61,11 @@ final class BackupJob extends SimulatedJob {
         return last ? attempt::abort : () -> attempt.run(snapshots);
     }
 
-    /** The lock may have complete tables now, which a process with other recipients must not use. */
+    /** The lock may have complete tables now, which a process with other recipients or another policy must not use. */
     @Override
     void begin(String phase) {
         if (phase.equals("committing")) {
-            simulation.mayKillForOtherKeys();
+            simulation.mayKillForOtherSettings();
         }
     }
 

@@ -1,30 +1,21 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.catalog.BackupCatalog;
-import dev.outrigger.backup.internal.catalog.BackupPage;
-import dev.outrigger.backup.internal.catalog.EntryStatus;
-import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestCodec;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.names.VerificationName;
-import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.json.JsonReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,14 +39,16 @@ final class Checks {
     private final MemoryStore store;
     private final ManifestCodec codec;
     private final EncryptionChecks encryption;
+    private final Damage damage = new Damage();
+    private final PieceChecks pieces;
+    private final SeriesChecks series;
+    private final Findings findings;
+    private final ContentChecks contents;
     private final List<RestoreJob> restores = new ArrayList<>();
 
     private long changes = -1;
 
     /** The objects that existed after the last turn. */
-    private List<StoredObject> last = List.of();
-
-    /** The same objects by name. */
     private Map<ObjectName, StoredObject> objects = new HashMap<>();
 
     /** What has the name of each manifest now. */
@@ -70,18 +63,10 @@ final class Checks {
     /** The latest time at which the store has received a manifest or tombstone. */
     private Instant latest = Instant.MIN;
 
-    /** The results of verifications that exist now, with the damaged files that each names. */
-    private final Map<VerificationName, Set<String>> results = new HashMap<>();
-
     private final DroppedCopies dropped = new DroppedCopies();
-
-    private final Set<BackupId> everVerified = new HashSet<>();
-    private final Set<BackupId> everDamaged = new HashSet<>();
 
     /** The files of all backups that exist. */
     private final Set<ObjectName> files = new TreeSet<>();
-
-    private final Set<ObjectName> damagedFiles = new HashSet<>();
 
     /** A file that a restore has reported as damaged, though it is not. */
     private Optional<ObjectName> wronglyReported = Optional.empty();
@@ -89,14 +74,50 @@ final class Checks {
     /** The backups that an operator has deleted, whether they had the last copy of a table or not. */
     private final Set<BackupId> deletedAnyway = new HashSet<>();
 
-    Checks(MemoryStore store, ManifestSigner signer, EncryptionChecks encryption) {
-        this.encryption = encryption;
+    /** The backups whose manifests an older release has removed. */
+    private final Set<BackupId> freed = new HashSet<>();
+
+    Checks(MemoryStore store, SimulatedKeys keys, Coverage coverage) {
         this.store = store;
-        this.codec = signer.codec();
+        this.codec = keys.all().signer().codec();
+        this.encryption = new EncryptionChecks(store, keys.use());
+        this.pieces = new PieceChecks(store, damage, encryption);
+        this.series = new SeriesChecks(damage, coverage);
+        this.findings = new Findings(damage, coverage);
+        this.contents = new ContentChecks(store, pieces);
+    }
+
+    /** Returns the hook of a process that begins now, which tells the checks what the process writes. */
+    MemoryStore.Hook watching(MemoryStore.Hook process, NodeKeys keys) {
+        Set<String> ended = new HashSet<>(pieces.markedSeries());
+        backups().stream()
+                .filter(backup -> findings.wasDamaged(backup.id()))
+                .forEach(backup -> damage.seriesOf(backup).ifPresent(ended::add));
+        return encryption.watching(pieces.watching(series.watching(process, ended), keys), keys);
+    }
+
+    Damage damage() {
+        return damage;
+    }
+
+    PieceChecks pieces() {
+        return pieces;
+    }
+
+    SeriesChecks series() {
+        return series;
+    }
+
+    Findings findings() {
+        return findings;
+    }
+
+    ContentChecks contents() {
+        return contents;
     }
 
     Knowledge knowledge() {
-        return Knowledge.of(results, dropped.now(), changes);
+        return findings.knowledge(pieces.markedSeries(), dropped.now(), changes);
     }
 
     /** Returns the backups that exist. */
@@ -108,6 +129,23 @@ final class Checks {
 
     boolean exists(BackupId id) {
         return current.containsKey(id) && current.get(id).status().isBackup();
+    }
+
+    boolean hasTombstone(BackupId id) {
+        return current.containsKey(id) && !exists(id);
+    }
+
+    List<Manifest> incrementalBackups() {
+        return backups().stream()
+                .filter(backup -> damage.seriesOf(backup).isPresent())
+                .toList();
+    }
+
+    /** Returns the newest backup of a series that exists. */
+    Optional<Manifest> newestOf(String id) {
+        return backups().stream()
+                .filter(backup -> damage.seriesOf(backup).equals(Optional.of(id)))
+                .reduce((one, other) -> isNewer(one, other) ? one : other);
     }
 
     /** Returns the newest backup that exists and has the same writer as another one. */
@@ -146,14 +184,6 @@ final class Checks {
         }
     }
 
-    boolean wasVerified(BackupId id) {
-        return everVerified.contains(id);
-    }
-
-    boolean wasDamaged(BackupId id) {
-        return everDamaged.contains(id);
-    }
-
     /** Returns how old a backup can have been by the clock of the store. */
     Duration maxAge(BackupId id) {
         return Duration.between(committedAt.get(id), latest);
@@ -163,8 +193,8 @@ final class Checks {
         restores.add(restore);
     }
 
-    void addDamage(ObjectName file) {
-        damagedFiles.add(file);
+    boolean isRestored(BackupId id) {
+        return restores.stream().anyMatch(restore -> restore.protects(id));
     }
 
     /** Returns the files of a backup that were changed so far. */
@@ -173,13 +203,13 @@ final class Checks {
                 .get(id)
                 .files()
                 .map(BackupFile::name)
-                .filter(damagedFiles::contains)
+                .filter(damage::concerns)
                 .collect(Collectors.toSet());
     }
 
     /** Receives what a restore takes for damage. The next check throws, since a restore may catch what its listener throws. */
     void reportDamage(BackupId id, ObjectName file) {
-        if (exists(id) && !damagedFiles.contains(file)) {
+        if (exists(id) && !damage.concerns(file)) {
             wronglyReported = Optional.of(file);
         }
     }
@@ -199,6 +229,26 @@ final class Checks {
         }
     }
 
+    /**
+     * Checks that the damage in a stored result has marked all backups that share it.
+     *
+     * @param before the backups that existed when the finder began
+     */
+    void requireShared(VerificationResult stored, List<Manifest> before) throws IOException {
+        check(Deleter.OF_OTHERS);
+        if (exists(stored.id())) {
+            findings.requireShared(
+                    stored,
+                    before.stream().filter(backup -> exists(backup.id())).toList(),
+                    pieces.markedSeries());
+        }
+    }
+
+    void allowFreeName(BackupId id) {
+        allowDeletion(id);
+        freed.add(id);
+    }
+
     void allowDeletion(BackupId id) {
         deletedAnyway.add(id);
     }
@@ -212,41 +262,45 @@ final class Checks {
         if (wronglyReported.isPresent()) {
             throw new Violation("a restore takes a good file for damaged", wronglyReported.get());
         }
+        pieces.requireRightOperations();
         if (store.changes() == changes) {
             return;
         }
         changes = store.changes();
-        last = store.list("", "", MAX_OBJECTS);
         Map<ObjectName, StoredObject> before = objects;
         objects = new HashMap<>();
         List<StoredObject> changed = new ArrayList<>();
-        for (StoredObject object : last) {
+        for (StoredObject object : store.list("", "", MAX_OBJECTS)) {
             objects.put(object.name(), object);
             StoredObject known = before.remove(object.name());
             if (!object.equals(known)) {
                 changed.add(object);
-                if (known != null && files.contains(object.name()) && !damagedFiles.contains(object.name())) {
+                if (known != null && files.contains(object.name()) && !damage.isChanged(object.name())) {
                     throw new Violation("a file of a backup is replaced", object);
                 }
             }
         }
+        boolean decided = false;
         for (ObjectName removed : before.keySet()) {
-            VerificationName.of(removed).ifPresent(results::remove);
+            VerificationName.of(removed).ifPresent(findings::remove);
             if (DroppedCopies.isDeclaration(removed)) {
                 dropped.remove(removed, changes);
             }
-            if (BackupNames.idOfManifest(removed).isPresent()) {
+            Optional<BackupId> id = BackupNames.idOfManifest(removed);
+            if (id.isPresent() && !freed.contains(id.get())) {
                 throw new Violation("the name of a manifest is free again", removed);
             }
+            decided |= id.map(current::remove).isPresent();
         }
-        boolean decided = false;
         for (StoredObject object : changed) {
             decided |= update(object, deleter);
         }
         if (decided) {
             files.clear();
             backups().forEach(backup -> backup.files().map(BackupFile::name).forEach(files::add));
+            pieces.setBackups(backups());
         }
+        pieces.requireNeeded();
         for (ObjectName file : decided ? files : before.keySet()) {
             if (files.contains(file) && !objects.containsKey(file)) {
                 throw new Violation("a file of a backup is missing", file);
@@ -256,12 +310,15 @@ final class Checks {
 
     /** Returns whether the object is a manifest or tombstone. */
     private boolean update(StoredObject object, Deleter deleter) throws IOException {
-        if (!damagedFiles.contains(object.name())) {
+        if (!damage.isChanged(object.name())) {
             encryption.requireHidden(object.name());
         }
         Optional<VerificationName> result = VerificationName.of(object.name());
         if (result.isPresent()) {
-            updateResult(result.get());
+            findings.add(
+                    result.get(),
+                    store.read(object.name(), MAX_BYTES).orElseThrow(),
+                    exists(result.get().id()));
         }
         if (DroppedCopies.isDeclaration(object.name())) {
             dropped.add(object.name(), store.read(object.name(), MAX_BYTES).orElseThrow());
@@ -273,22 +330,6 @@ final class Checks {
             updateManifest(parse(id.get(), object), written, deleter);
         }
         return id.isPresent();
-    }
-
-    private void updateResult(VerificationName name) throws IOException {
-        Set<String> files = new HashSet<>();
-        if (name.outcome() == Outcome.DAMAGED) {
-            everDamaged.add(name.id());
-            JsonReader.object(store.read(name.file(), MAX_BYTES).orElseThrow())
-                    .objects("findings")
-                    .forEach(finding -> files.add(finding.string("file")));
-            if (exists(name.id()) && !files.stream().map(ObjectName::new).allMatch(damagedFiles::contains)) {
-                throw new Violation("a good file is recorded as damaged", files);
-            }
-        } else if (name.outcome().isFine()) {
-            everVerified.add(name.id());
-        }
-        results.put(name, files);
     }
 
     private Manifest parse(BackupId id, StoredObject object) throws IOException {
@@ -308,8 +349,9 @@ final class Checks {
             }
             everCommitted.put(now.id(), now);
             committedAt.put(now.id(), written);
-            requireContent(now);
-            encryption.requireReadable(now, new BackupNames(now.id()).manifest(), damagedFiles);
+            encryption.requireRecipients(now);
+            contents.require(now);
+            series.check(now);
         }
         if (!now.status().isBackup() && existed) {
             requireAllowed(before, deleter);
@@ -317,7 +359,7 @@ final class Checks {
     }
 
     private void requireAllowed(Manifest deleted, Deleter deleter) {
-        if (restores.stream().anyMatch(restore -> restore.protects(deleted.id()))) {
+        if (isRestored(deleted.id())) {
             throw new Violation("a backup is deleted that is being restored", deleted.id());
         }
         if (deletedAnyway.contains(deleted.id())) {
@@ -331,8 +373,7 @@ final class Checks {
         deleter.requireAllowed(
                 deleted,
                 others.stream()
-                        .filter(other ->
-                                current.get(other.id()).status().isBackup() || deletedAnyway.contains(other.id()))
+                        .filter(other -> exists(other.id()) || deletedAnyway.contains(other.id()))
                         .toList(),
                 others.stream().filter(other -> isNewer(other, deleted)).toList(),
                 this);
@@ -345,74 +386,17 @@ final class Checks {
         return order > 0 || (order == 0 && one.id().compareTo(other.id()) > 0);
     }
 
-    /** Checks the shards and the hashes of a new backup. */
-    private void requireContent(Manifest backup) throws IOException {
-        for (ManifestTable table : backup.tables()) {
-            if (!SimulatedTables.isComplete(table)) {
-                throw new Violation("a shard is missing in a new backup", table);
-            }
-        }
-        for (BackupFile file : backup.files().toList()) {
-            Optional<byte[]> content = store.read(file.name(), MAX_BYTES);
-            if (content.isEmpty()
-                    || (!Sha256.of(content.get()).equals(file.sha256()) && !damagedFiles.contains(file.name()))) {
-                throw new Violation("a new backup is damaged", file.name());
-            }
-        }
-    }
-
     /** Returns the tables of a backup whose files nothing has changed. */
     List<TableName> undamagedTables(Manifest backup) {
         return backup.tables().stream()
                 .filter(table -> table.status() == TableStatus.COMPLETED)
-                .filter(table -> table.files().map(BackupFile::name).noneMatch(damagedFiles::contains))
+                .filter(table -> table.files().map(BackupFile::name).noneMatch(damage::concerns))
                 .map(ManifestTable::name)
                 .toList();
     }
 
-    /** Checks that a list has exactly the backups that exist. */
-    void requireListed(BackupCatalog catalog, NodeKeys keys) throws IOException {
-        Knowledge known = knowledge();
-        Map<BackupId, Boolean> damaged = new TreeMap<>();
-        backups().forEach(backup -> damaged.put(backup.id(), known.isDamaged(backup.id())));
-        Map<BackupId, Boolean> listed = new TreeMap<>();
-        try {
-            BackupPage page = catalog.list(BackupCatalog.MAX_LIMIT, Optional.empty());
-            page.backups().forEach(entry -> listed.put(entry.id(), entry.status() == EntryStatus.DAMAGED));
-            if (backups().stream()
-                    .anyMatch(backup -> page.keyMissing().contains(backup.id()) == keys.canRead(backup))) {
-                throw new Violation("the list is wrong about missing keys", page.keyMissing() + " " + keys);
-            }
-        } catch (RejectedRequestException e) {
-            throw new IllegalStateException(e);
-        }
-        if (!listed.equals(damaged)) {
-            throw new Violation("the list of backups is wrong", listed + " (expected: " + damaged + ")");
-        }
-    }
-
-    /** Checks that nothing is left that no backup needs. */
-    void requireNoLeftovers() throws IOException {
-        for (StoredObject object : last) {
-            ObjectName name = object.name();
-            // A deletion that died before it was decided leaves its marker until the backup is deleted.
-            boolean record = VerificationName.of(name)
-                    .map(VerificationName::id)
-                    .or(() -> MarkerName.of(name)
-                            .filter(marker -> marker.kind() != MarkerName.Kind.RESTORE)
-                            .map(MarkerName::id))
-                    .filter(this::exists)
-                    .isPresent();
-            record |= DroppedCopies.isDeclaration(name) && dropped.isUsed(name, this::exists);
-            if (!record
-                    && !files.contains(name)
-                    && BackupNames.idOfManifest(name).isEmpty()
-                    && !name.value().endsWith(".index")) {
-                throw new Violation("a file is left over", name);
-            }
-        }
-        if (!store.unfinished().isEmpty()) {
-            throw new Violation("unfinished writes are left over", store.unfinished());
-        }
+    /** Returns the backups whose manifests an older release has removed. */
+    Set<BackupId> freed() {
+        return freed;
     }
 }

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.DryRun;
 import dev.outrigger.backup.internal.restore.RestoreJob;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Restores tables of a backup to a directory, from the plan to the end, without faults. Stateless. */
 final class CompleteRestore {
@@ -79,13 +81,14 @@ final class CompleteRestore {
 
     private static void requireContents(Manifest backup, TableName table, SimulatedTables source, TestTables restored)
             throws Exception {
-        List<String> shards = restored.contents(table).orElse(Map.of()).entrySet().stream()
-                .filter(file -> file.getKey().endsWith("/" + SimulatedTables.FILE))
-                .map(Map.Entry::getValue)
-                .toList();
-        if (shards.size() != backup.table(table).orElseThrow().shards().size()
-                || !shards.stream().allMatch(content -> source.hadContent(table, content))) {
-            throw new Violation("a restored table is wrong", table + " of " + backup.id() + ": " + shards);
+        Map<String, String> expected = new TreeMap<>();
+        for (ManifestShard shard : backup.table(table).orElseThrow().shards()) {
+            source.snapshotOf(shard).forEach((path, text) -> expected.put("shards/" + shard.id() + "/" + path, text));
+        }
+        Map<String, String> found = new TreeMap<>(restored.contents(table).orElse(Map.of()));
+        found.keySet().removeIf(path -> !path.startsWith("shards/"));
+        if (!found.equals(expected)) {
+            throw new Violation("a restored table is wrong", table + " of " + backup.id() + ": " + found.keySet());
         }
     }
 }

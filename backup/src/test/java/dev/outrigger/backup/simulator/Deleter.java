@@ -47,7 +47,9 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<
                     @Override
                     public <T> T run(Operation operation, String name, Step<T> step) throws IOException {
                         Optional<MarkerName> marker =
-                                operation == Operation.REPLACE ? MarkerName.of(new ObjectName(name)) : Optional.empty();
+                                operation == Operation.REPLACE && !name.startsWith(Piece.DIRECTORY)
+                                        ? MarkerName.of(new ObjectName(name))
+                                        : Optional.empty();
                         if (marker.isPresent() && marked.isEmpty() && !process.isDead()) {
                             simulation.mayFindDamage(process.node, marker.get().id());
                         }
@@ -77,7 +79,7 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<
         for (ManifestTable table : deleted.tables()) {
             if (table.status() == TableStatus.COMPLETED && !wasDropped(deleted, table.name(), checks)) {
                 requireCopies(deleted, table.name(), others, "", checks);
-                if (writer.isPresent() && !checks.wasDamaged(deleted.id())) {
+                if (writer.isPresent() && !checks.findings().wasDamaged(deleted.id())) {
                     requireCopies(deleted, table.name(), newer, "newest ", checks);
                 }
             }
@@ -107,7 +109,7 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<
         }
         long good = newer.stream()
                 .filter(other -> other.origin().orElseThrow().rule().equals(origin.rule()))
-                .filter(other -> !mustKnow(then -> then.isDamaged(other.id()), other, deleted, checks))
+                .filter(other -> !mustKnow(then -> then.isDamaged(other), other, deleted, checks))
                 .count();
         if (good < rule.newerBackups()) {
             throw new Violation(
@@ -136,8 +138,8 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<
                 throw new Violation("the " + which + "good copy of a table is deleted", table + " of " + deleted.id());
             }
             if (before.isVerified(deleted.id())
-                    && !checks.wasDamaged(deleted.id())
-                    && copies.stream().noneMatch(copy -> checks.wasVerified(copy.id()))) {
+                    && !checks.findings().wasDamaged(deleted.id())
+                    && copies.stream().noneMatch(copy -> checks.findings().wasVerified(copy.id()))) {
                 throw new Violation(
                         "the " + which + "verified copy of a table is deleted", table + " of " + deleted.id());
             }

@@ -33,6 +33,24 @@ enum Fault {
     DAMAGED_FILE,
     /** The same for a backup on which a deletion relies, and a verification finds it before the deletion has written a marker. */
     FOUND_DAMAGE,
+    /** The content of a piece changes, and its version stays. */
+    ROTTEN_PIECE,
+    /** The content and the version of a piece change. */
+    REPLACED_PIECE,
+    /** A piece disappears. */
+    MISSING_PIECE,
+    /** The store has no space for a write. */
+    FULL_STORE,
+    /** Others back up or delete between two operations of a process that joins or sweeps their series. */
+    OVERTAKEN_PROCESS,
+    /** Increments are turned on or off for some nodes, or get other settings. */
+    CHANGED_POLICY,
+    /** Each shard of a cluster gets another leader. */
+    CHANGED_LEADERS,
+    /** An older release replaces a manifest that it cannot read by a tombstone. */
+    FORCED_DELETION,
+    /** A still older release removes such a manifest, and leaves no tombstone. */
+    FREED_NAME,
     /** A user cancels a backup or a restore. */
     CANCELED_JOB,
     /** Some nodes get other recipients, other private keys or another signing key, or encryption is switched on or off. */

@@ -6,11 +6,13 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 
 /**
@@ -18,25 +20,40 @@ import java.util.function.BinaryOperator;
  *
  * @param results the valid result of each backup
  * @param damagedFiles of all backups
+ * @param hasDamagedPiece tells whether a file of a backup names a piece whose damage is known, also if the backup is committed later
  * @param dropped the copies of tables that were declared dropped
  * @param time as the number of changes at the location
  */
 record Knowledge(
-        Map<BackupId, VerificationName> results, Set<String> damagedFiles, Set<DroppedCopies.Copy> dropped, long time) {
+        Map<BackupId, VerificationName> results,
+        Set<String> damagedFiles,
+        BiPredicate<BackupId, ObjectName> hasDamagedPiece,
+        Set<DroppedCopies.Copy> dropped,
+        long time) {
 
     /** @param stored the results at the location, with the damaged files that each names */
-    static Knowledge of(Map<VerificationName, Set<String>> stored, Set<DroppedCopies.Copy> dropped, long time) {
+    static Knowledge of(
+            Map<VerificationName, Set<String>> stored,
+            BiPredicate<BackupId, ObjectName> hasDamagedPiece,
+            Set<DroppedCopies.Copy> dropped,
+            long time) {
         Map<BackupId, VerificationName> results = new HashMap<>();
         Set<String> damagedFiles = new HashSet<>();
         stored.forEach((name, files) -> {
             results.merge(name.id(), name, BinaryOperator.maxBy(VerificationName.VALIDITY));
             damagedFiles.addAll(files);
         });
-        return new Knowledge(results, damagedFiles, dropped, time);
+        return new Knowledge(results, damagedFiles, hasDamagedPiece, dropped, time);
     }
 
     boolean isDamaged(BackupId id) {
         return has(id, Outcome.DAMAGED);
+    }
+
+    /** Returns whether no rule may count a backup as a good one. */
+    boolean isDamaged(Manifest backup) {
+        return isDamaged(backup.id())
+                || backup.files().anyMatch(file -> hasDamagedPiece.test(backup.id(), file.name()));
     }
 
     boolean isVerified(BackupId id) {
@@ -52,6 +69,7 @@ record Knowledge(
     boolean isDamaged(Manifest backup, TableName table) {
         return backup.table(table).stream()
                 .flatMap(ManifestTable::files)
-                .anyMatch(file -> damagedFiles.contains(file.name().value()));
+                .anyMatch(file ->
+                        damagedFiles.contains(file.name().value()) || hasDamagedPiece.test(backup.id(), file.name()));
     }
 }

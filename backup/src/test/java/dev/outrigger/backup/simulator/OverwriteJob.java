@@ -44,7 +44,6 @@ final class OverwriteJob extends SimulatedJob {
     private final Manifest backup;
     private final RestoreId restore;
     private final Simulation simulation;
-    private final Checks checks;
     private final int outage;
     private final MemoryPlanStore plans = new MemoryPlanStore();
     private final Path volume = TestFiles.directoryInMemory("simulator");
@@ -53,12 +52,10 @@ final class OverwriteJob extends SimulatedJob {
     private int failingFor;
 
     /** @param outage how many calls the host refuses after one has failed */
-    OverwriteJob(SimulatedNode node, Manifest backup, int outage, Simulation simulation, Checks checks)
-            throws IOException {
+    OverwriteJob(SimulatedNode node, Manifest backup, int outage, Simulation simulation) throws IOException {
         super(node, "overwrite-" + node.newProcess().newToken());
         this.backup = backup;
         this.restore = new RestoreId(id);
-        this.checks = checks;
         this.outage = outage;
         this.simulation = simulation;
     }
@@ -92,7 +89,7 @@ final class OverwriteJob extends SimulatedJob {
                 store,
                 Throttle.NONE,
                 1,
-                (location, damaged, file, reason) -> checks.reportDamage(damaged, file.name()),
+                (location, damaged, file, reason) -> simulation.reportDamage(node, damaged, file.name(), reason),
                 new RestorePriority());
     }
 

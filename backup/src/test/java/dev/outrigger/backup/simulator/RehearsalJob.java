@@ -73,7 +73,7 @@ final class RehearsalJob extends RestoreJob {
                 new MemoryPlanStore(),
                 Throttle.NONE,
                 1,
-                (location, damaged, file, reason) -> checks.reportDamage(damaged, file.name()),
+                (location, damaged, file, reason) -> simulation.reportDamage(node, damaged, file.name(), reason),
                 new RestorePriority());
         for (ManifestTable table : backup.tables()) {
             if (table.status() == TableStatus.COMPLETED) {

@@ -2,8 +2,11 @@ package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.catalog.BackupPage;
+import dev.outrigger.backup.internal.catalog.EntryStatus;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.deletion.BackupExpiration;
@@ -14,6 +17,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.retention.DroppedTables;
 import dev.outrigger.backup.internal.verify.BackupVerifier;
 import dev.outrigger.backup.spi.TableName;
@@ -21,8 +25,10 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What nodes do in a history. Used by one thread. */
@@ -36,6 +42,10 @@ final class SimulatedActions {
     private final MemoryStore place;
     private final Checks checks;
     private final Simulation simulation;
+
+    /** Who has requested a backup with each id. */
+    private final Map<BackupId, SimulatedWriter> writers = new TreeMap<>();
+
     private int names;
 
     SimulatedActions(Choices choices, MemoryStore place, Checks checks, Simulation simulation) {
@@ -47,7 +57,7 @@ final class SimulatedActions {
 
     /** A node begins something. */
     void begin(SimulatedNode node) throws IOException {
-        switch (choices.next(19)) {
+        switch (choices.next(simulation.hasIncrements() ? 26 : 19)) {
             case 0, 1, 2, 3, 4 -> backUp(node);
             case 5, 6, 7 -> collect(node);
             case 8 -> collectMarkers(node);
@@ -56,13 +66,15 @@ final class SimulatedActions {
             case 12 -> list(node);
             case 13 -> declareDropped(node);
             case 14 -> withdraw(node);
+            case 19, 20, 21 -> backUpForRule(node);
+            case 22, 23, 24, 25 -> useIncrementalBackup(node);
             default -> useBackup(node);
         }
     }
 
     /** Checks the list of backups, and sometimes restores a backup of this writer to the end. */
     private void list(SimulatedNode node) throws IOException {
-        checks.requireListed(
+        requireListed(
                 new BackupCatalog(
                         node.newProcess(), Optional.of(node.writer.rule()), node.keys.repository(place), node.cache),
                 node.keys);
@@ -81,6 +93,27 @@ final class SimulatedActions {
         }
     }
 
+    /** Checks that a list has exactly the backups that exist. */
+    private void requireListed(BackupCatalog catalog, NodeKeys keys) throws IOException {
+        Knowledge known = checks.knowledge();
+        Map<BackupId, Boolean> damaged = new TreeMap<>();
+        checks.backups().forEach(backup -> damaged.put(backup.id(), known.isDamaged(backup.id())));
+        Map<BackupId, Boolean> listed = new TreeMap<>();
+        try {
+            BackupPage page = catalog.list(BackupCatalog.MAX_LIMIT, Optional.empty());
+            page.backups().forEach(entry -> listed.put(entry.id(), entry.status() == EntryStatus.DAMAGED));
+            if (checks.backups().stream()
+                    .anyMatch(backup -> page.keyMissing().contains(backup.id()) == keys.canRead(backup))) {
+                throw new Violation("the list is wrong about missing keys", page.keyMissing() + " " + keys);
+            }
+        } catch (RejectedRequestException e) {
+            throw new IllegalStateException(e);
+        }
+        if (!listed.equals(damaged)) {
+            throw new Violation("the list of backups is wrong", listed + " (expected: " + damaged + ")");
+        }
+    }
+
     private void useBackup(SimulatedNode node) throws IOException {
         List<Manifest> backups = checks.backups();
         if (!backups.isEmpty()) {
@@ -88,12 +121,39 @@ final class SimulatedActions {
             BackupId id = backup.id();
             switch (choices.next(7)) {
                 case 0, 1 -> verify(node, id);
-                case 2 -> delete(node, id);
+                case 2 -> delete(node, id, choices.oneIn(8));
                 case 3 -> restore(new RehearsalJob(node, id, node.newProcess().newToken(), simulation, checks));
-                case 4 -> overwrite(new OverwriteJob(node, backup, choices.next(3), simulation, checks));
+                case 4 -> overwrite(new OverwriteJob(node, backup, choices.next(3), simulation));
                 default -> restore(new RestoreJob(node, id, node.newProcess().newToken()));
             }
         }
+    }
+
+    private void useIncrementalBackup(SimulatedNode node) {
+        List<Manifest> backups = checks.incrementalBackups();
+        if (backups.isEmpty()) {
+            return;
+        }
+        BackupId id = choices.pick(backups).id();
+        switch (choices.next(8)) {
+            case 0, 1, 2, 3 -> verify(node, id);
+            case 4, 5, 6 -> delete(node, id, choices.oneIn(2));
+            default -> {
+                BackupContext context = node.newProcess();
+                checks.allowDeletion(id);
+                simulation.occur(Fault.FORCED_DELETION, id);
+                simulation.start(
+                        node,
+                        "delete " + id + " with an older release",
+                        Deleter.OF_OTHERS,
+                        repository -> OlderRelease.delete(context, repository, id));
+            }
+        }
+    }
+
+    /** Changes a little of a table, which gets its first large files that way. */
+    void changeFiles(SimulatedNode node, TableName table) {
+        node.writer.tables().change(table, files -> files.change(choices, node.increments.maxPieceBytes()));
     }
 
     private void changeTables(SimulatedNode node) {
@@ -144,10 +204,40 @@ final class SimulatedActions {
         Optional<RuleName> rule = choices.oneIn(4)
                 ? Optional.empty()
                 : Optional.of(node.writer.rule().name());
+        backUp(node, tables, rule);
+    }
+
+    /** Backs up all tables for the rule of a node. */
+    void backUpForRule(SimulatedNode node) {
+        backUp(node, List.of(), Optional.of(node.writer.rule().name()));
+    }
+
+    private void backUp(SimulatedNode node, List<TableName> tables, Optional<RuleName> rule) {
         BackupId id = new BackupId(choices.oneIn(4) ? "t2-b" + names : "b" + ++names);
+        if (simulation.hasIncrements()) {
+            id = mayUseAgain(id, node.writer);
+            if (choices.oneIn(2)) {
+                changeFiles(node, choices.pick(node.writer.tables().tables()));
+            }
+        }
+        writers.put(id, node.writer);
         BackupRequest request = new BackupRequest(
                 id, TestRepository.MEMORY, tables, node.newProcess().newToken(), node.clock.instant(), rule);
+        checks.series().addRequest(request);
         simulation.attempt(new BackupJob(node, request, simulation));
+    }
+
+    /** Often returns the next use of an id of the writer that has a tombstone. Returns no id whose name an older release has freed. */
+    private BackupId mayUseAgain(BackupId proposed, SimulatedWriter writer) {
+        List<BackupId> next = writers.keySet().stream()
+                .filter(id -> writers.get(id) == writer && checks.hasTombstone(id))
+                .map(id -> id.withUse(id.use() + 1))
+                .filter(id -> !writers.containsKey(id))
+                .toList();
+        if (!next.isEmpty() && !choices.oneIn(3)) {
+            return choices.pick(next);
+        }
+        return writers.containsKey(proposed) ? new BackupId("b" + ++names) : proposed;
     }
 
     /** Deletes what the rule of the node does not keep, and collects garbage. */
@@ -210,19 +300,36 @@ final class SimulatedActions {
         BackupContext context = node.newProcess();
         NodeKeys keys = node.keys;
         Set<ObjectName> damaged = checks.damagedFiles(id);
+        List<Manifest> before = checks.backups();
         simulation.start(node, "verify " + id, Deleter.OF_OTHERS, repository -> {
-            BackupVerifier verifier = new BackupVerifier(context, repository, JobControl.NONE);
-            checks.requireResult(verifier.verify(id).result(), damaged, keys);
+            BackupVerifier.Verified verified = new BackupVerifier(context, repository, JobControl.NONE).verify(id);
+            checks.requireResult(verified.result(), damaged, keys);
+            if (verified.stored()) {
+                checks.requireShared(verified.result(), before);
+            }
         });
     }
 
-    private void delete(SimulatedNode node, BackupId id) {
+    /** Stores the damage that a restore has found, as its node does. */
+    void recordDamage(SimulatedNode node, BackupId id, ObjectName file, String reason) {
         BackupContext context = node.newProcess();
-        boolean last = choices.oneIn(8);
+        List<Manifest> before = checks.backups();
+        simulation.start(node, "record damage of " + file, Deleter.OF_OTHERS, repository -> {
+            List<VerificationResult> results =
+                    new BackupVerifier(context, repository, JobControl.NONE).recordDamage(id, file, reason);
+            if (!results.isEmpty() && !simulation.hadFault()) { // It does not tell whether the result is stored.
+                checks.requireShared(results.get(results.size() - 1), before); // Its own is the last.
+            }
+        });
+    }
+
+    /** @param last whether the backup is deleted even if it has the last copy of a table */
+    SimulatedProcess delete(SimulatedNode node, BackupId id, boolean last) {
+        BackupContext context = node.newProcess();
         if (last) {
             checks.allowDeletion(id);
         }
-        simulation.start(
+        return simulation.start(
                 node,
                 "delete " + id + (last ? " in any case" : ""),
                 Deleter.operator(checks.knowledge()),

@@ -68,10 +68,9 @@ final class SimulatedMembers implements MemberClient {
         return Optional.of(new NodeAddress(leader(shard).id));
     }
 
-    /** Returns the leader. It changes when a member joins or leaves. */
+    /** Returns the leader. It changes when a member joins or leaves, and by an election. */
     private SimulatedNode leader(int shard) {
-        List<SimulatedNode> members = simulation.members(cluster);
-        return members.get(shard % members.size());
+        return cluster.tables().leader(shard, simulation.members(cluster));
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ final class SimulatedNode {
     private final RandomGenerator names;
     private final Map<String, WriterState> jobs = new HashMap<>();
 
-    /** The shards that this member of a cluster has written, by backup, table and recipients, the newest first. */
+    /** The shards that this member of a cluster has written, by backup, table, recipients and series, the newest first. */
     private final Map<String, List<WrittenShard>> writtenShards = new HashMap<>();
 
     /** What the node remembers as a member. */
@@ -42,6 +43,9 @@ final class SimulatedNode {
 
     /** What its next process starts with. */
     NodeKeys keys;
+
+    /** The same for increments. */
+    Increments increments = Increments.NEVER;
 
     /** @param names makes names that nobody else uses */
     SimulatedNode(String id, SimulatedWriter writer, SimulatedClock clock, NodeKeys keys, RandomGenerator names) {
@@ -55,6 +59,7 @@ final class SimulatedNode {
     /** Returns a node with a copy of this one's volume. */
     SimulatedNode copy() {
         SimulatedNode copy = new SimulatedNode(id, writer, clock.copy(), keys, names);
+        copy.increments = increments;
         copy.jobs.putAll(jobs);
         writtenShards.forEach((table, shards) -> copy.writtenShards.put(table, new ArrayList<>(shards)));
         return copy;
@@ -67,6 +72,7 @@ final class SimulatedNode {
 
     /** Returns the context of a new process that sees other tables. */
     BackupContext newProcess(BackupSource source) {
+        int seriesLength = increments.seriesLength();
         return new BackupContext(
                 id,
                 writer.name(),
@@ -80,13 +86,14 @@ final class SimulatedNode {
                 // Records no table in the lock, every second one, or each.
                 new ManualTicker(Duration.ofMillis(600L * names.nextInt(3))),
                 names,
-                PieceSettings.NONE);
+                // Lists of this size need no file.
+                new PieceSettings((location, rule) -> seriesLength, increments.maxPieceBytes(), Path.of("unused")));
     }
 
     /** Returns the list of what this member has written for a table of a backup. */
     List<WrittenShard> writtenShards(ShardBackupRequest request) {
         return writtenShards.computeIfAbsent(
-                request.token() + " " + request.table() + " " + request.recipients(), any -> new ArrayList<>());
+                request.token() + " " + request.table() + " " + request.recipients() + " " + request.series(), any -> new ArrayList<>());
     }
 
     void begin(String job) {

@@ -1,13 +1,19 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.TestRepository;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.MemoryStore.Step;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFullException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiPredicate;
 
 /**
  * A process that runs one attempt of a job on a thread. It executes some operations on the store each time it gets a turn, and then waits. So
@@ -32,6 +38,8 @@ final class SimulatedProcess implements MemoryStore.Hook {
         }
     }
 
+    private static final BiPredicate<Operation, String> NOWHERE = (operation, object) -> false;
+
     final SimulatedNode node;
     private final String name;
     private final StoreFaults faults;
@@ -45,10 +53,14 @@ final class SimulatedProcess implements MemoryStore.Hook {
     private boolean runsToEnd;
     private boolean dead;
     private boolean ended;
+    private boolean hadFault;
     private Throwable failure;
 
     /** The number of further turns of others for which the process is paused. */
     private int pausedFor;
+
+    /** Chooses one operation before which the process ends its turn. */
+    private BiPredicate<Operation, String> stop = NOWHERE;
 
     /** Creates a process that executes nothing before its first turn. */
     SimulatedProcess(SimulatedNode node, String name, StoreFaults faults, Work work) {
@@ -116,6 +128,11 @@ final class SimulatedProcess implements MemoryStore.Hook {
         runToEnd();
     }
 
+    /** Ends the next turn before an operation, at the latest. */
+    void stopBefore(BiPredicate<Operation, String> operation) {
+        stop = operation;
+    }
+
     void pause(int turns) {
         pausedFor = turns;
     }
@@ -127,6 +144,10 @@ final class SimulatedProcess implements MemoryStore.Hook {
 
     boolean isPaused() {
         return pausedFor > 0;
+    }
+
+    boolean hadFault() {
+        return hadFault;
     }
 
     boolean isEnded() {
@@ -143,6 +164,24 @@ final class SimulatedProcess implements MemoryStore.Hook {
         return dead ? null : failure;
     }
 
+    /** Checks that the process has not failed in a way that no fault explains. */
+    void requireExpectedEnd() {
+        Throwable cause = failure();
+        if (cause instanceof Violation violation) {
+            throw violation;
+        }
+        boolean expected = cause == null
+                || cause instanceof IOException
+                || cause instanceof RejectedRequestException
+                || cause instanceof JobStoppedException
+                || cause instanceof BackupConflictException;
+        if (!expected) {
+            Violation violation = new Violation("a process fails unexpectedly", this + ": " + cause);
+            violation.initCause(cause);
+            throw violation;
+        }
+    }
+
     String state() {
         if (!ended) {
             return "continues";
@@ -152,7 +191,8 @@ final class SimulatedProcess implements MemoryStore.Hook {
 
     @Override
     public <T> T run(Operation operation, String object, Step<T> step) throws IOException {
-        if (operationsLeft == 0 && !dead) {
+        if ((operationsLeft == 0 || (!runsToEnd && stop.test(operation, object))) && !dead) {
+            stop = NOWHERE;
             endTurn();
         }
         if (dead) {
@@ -160,6 +200,7 @@ final class SimulatedProcess implements MemoryStore.Hook {
         }
         operationsLeft--;
         Optional<Fault> fault = faults.next(operation, object);
+        hadFault |= fault.isPresent();
         return fault.isEmpty() ? step.run() : runWithFault(fault.get(), operation, object, step);
     }
 
@@ -178,6 +219,8 @@ final class SimulatedProcess implements MemoryStore.Hook {
                 pausedFor = faults.delay();
                 return result;
             }
+            case FULL_STORE ->
+                throw new StoreFullException(operation + " " + object, TestRepository.MEMORY, new IOException("full"));
             case LOST_REPLY -> StoreFaults.runWithoutReply(step);
             case LATE_WRITE -> faults.addLateWrite(step);
             default -> {}

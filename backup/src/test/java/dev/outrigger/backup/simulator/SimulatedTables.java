@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -14,17 +15,18 @@ import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import java.io.ByteArrayInputStream;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The tables of a writer, in memory. Each shard has one file. */
+/** The tables of a writer, in memory. Each shard has one small file, and more in a history with increments. */
 final class SimulatedTables implements BackupSource {
 
     /** A marker in everything that encryption must hide: data, schemas, key ranges and the names of files. */
@@ -39,7 +41,8 @@ final class SimulatedTables implements BackupSource {
 
     private final int shardCount;
     private final Map<TableName, Table> tables = new TreeMap<>(); // guarded by this
-    private final Map<TableName, Set<String>> everHad = new TreeMap<>(); // guarded by this
+    private final Map<Integer, Table> everHad = new HashMap<>(); // by index; guarded by this
+    private int elections; // guarded by this
     private int created; // guarded by this
     private int changes; // guarded by this
 
@@ -48,29 +51,60 @@ final class SimulatedTables implements BackupSource {
      * @param index of the log
      * @param isReadable false if its files cannot be opened, with an error that names them
      */
-    private record Table(int number, int index, String content, boolean isReadable) {}
+    private record Table(int number, int index, String content, TableFiles others, boolean isReadable) {
+
+        /** Returns the files of a shard by path. No file of another shard has the same beginning. */
+        Map<String, String> files(int shard) {
+            Map<String, String> files = new TreeMap<>(Map.of(FILE, content));
+            others.contents().forEach((path, text) -> files.put(path, shard + text));
+            return files;
+        }
+    }
 
     /** @param shardCount the number of shards of each table */
     SimulatedTables(int shardCount) {
         this.shardCount = shardCount;
     }
 
-    /** Changes a table, or creates it. */
+    /** Changes the small file of a table, or creates the table. */
     synchronized void put(TableName table, String text) {
-        String content = SECRET + " " + text;
-        int number = tables.containsKey(table) ? tables.get(table).number() : ++created;
-        tables.put(table, new Table(number, ++changes, content, true));
-        everHad.computeIfAbsent(table, any -> new HashSet<>()).add(content);
+        Optional<Table> old = Optional.ofNullable(tables.get(table));
+        int number = old.isPresent() ? old.get().number() : ++created;
+        TableFiles others = old.map(Table::others).orElse(TableFiles.NONE);
+        put(table, new Table(number, ++changes, SECRET + " " + text, others, true));
     }
 
-    /** Makes backups of a table fail until it changes again. */
+    /** Changes the other files of a table that exists. */
+    synchronized void change(TableName table, UnaryOperator<TableFiles> change) {
+        Table old = tables.get(table);
+        put(table, new Table(old.number(), ++changes, old.content(), change.apply(old.others()), old.isReadable()));
+    }
+
+    private void put(TableName name, Table table) {
+        tables.put(name, table);
+        everHad.put(table.index(), table);
+    }
+
+    /** Moves the lead of each shard to the next member. */
+    synchronized void electOtherLeaders() {
+        elections++;
+    }
+
+    /** Returns which of some members leads a shard. */
+    synchronized <T> T leader(int shard, List<T> members) {
+        return members.get((shard + elections) % members.size());
+    }
+
+    /** Makes backups of a table fail until its small file changes again. */
     synchronized void makeUnreadable(TableName table) {
-        tables.computeIfPresent(table, (name, old) -> new Table(old.number(), old.index(), old.content(), false));
+        tables.computeIfPresent(
+                table, (name, old) -> new Table(old.number(), old.index(), old.content(), old.others(), false));
     }
 
-    /** Returns whether the shards of a table had a content at any time. */
-    synchronized boolean hadContent(TableName table, String content) {
-        return everHad.getOrDefault(table, Set.of()).contains(content);
+    /** Returns the files by path that the snapshot had from which a shard of a backup was written. */
+    synchronized Map<String, String> snapshotOf(ManifestShard shard) {
+        return everHad.get(Integer.parseInt(shard.name().orElseThrow().split(" ", -1)[1]))
+                .files(shard.id());
     }
 
     synchronized void drop(TableName table) {
@@ -138,28 +172,33 @@ final class SimulatedTables implements BackupSource {
                         .filter(isHere)
                         .<ShardSnapshot>mapToObj(id -> new Shard(
                                 new ShardDescription(id, RANGE, table.index(), 1)
-                                        .withName(table.number() + " of " + shardCount)
-                                        .withFingerprint(fingerprint(table.content())),
+                                        .withName(table.number() + " " + table.index() + " of " + shardCount)
+                                        .withFingerprint(fingerprint(table.files(id))),
                                 table))
                         .toList()));
     }
 
     /** Returns what {@link dev.outrigger.backup.TestTables} computes for the restored shard. */
-    private static String fingerprint(String content) {
-        return Integer.toHexString(Map.of(FILE, content).hashCode());
+    private static String fingerprint(Map<String, String> files) {
+        return Integer.toHexString(files.hashCode());
     }
 
     private record Shard(ShardDescription description, Table table) implements ShardSnapshot {
 
         @Override
         public List<ShardFile> files() {
-            byte[] content = table.content().getBytes(UTF_8);
-            return List.of(new ShardFile(FILE, content.length, () -> {
-                if (!table.isReadable()) {
+            return table.files(description.id()).entrySet().stream()
+                    .map(file -> file(file.getKey(), file.getValue().getBytes(UTF_8)))
+                    .toList();
+        }
+
+        private ShardFile file(String path, byte[] content) {
+            return new ShardFile(path, content.length, () -> {
+                if (!table.isReadable() && path.equals(FILE)) {
                     throw new TableException("file " + FILE + " cannot be read");
                 }
                 return new ByteArrayInputStream(content);
-            }));
+            });
         }
     }
 

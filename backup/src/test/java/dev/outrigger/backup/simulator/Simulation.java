@@ -1,23 +1,11 @@
 package dev.outrigger.backup.simulator;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.outrigger.backup.internal.context.JobStoppedException;
-import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.create.BackupConflictException;
-import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.names.MarkerName;
-import dev.outrigger.backup.internal.names.RuleName;
-import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.retention.RetentionRule;
-import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -57,7 +45,10 @@ final class Simulation {
     private final SimulatedClock storeClock = new SimulatedClock(time);
     private final MemoryStore place = new MemoryStore();
     private final SimulatedKeys keys;
-    private final EncryptionChecks encryption;
+    private final boolean hasIncrements;
+    private final Disturbances disturbances;
+    private final Overtaking overtaking;
+    private final Coverage coverage = new Coverage();
     private final Checks checks;
     private final Fault.Counts faults = new Fault.Counts();
     private final StoreFaults storeFaults = new StoreFaults(faults);
@@ -65,7 +56,6 @@ final class Simulation {
     private final List<Running> running = new ArrayList<>();
     private final List<String> history = new ArrayList<>();
     private int started;
-    private int unreachableFor;
 
     /** The process that has its turn now. */
     private SimulatedProcess active;
@@ -80,9 +70,11 @@ final class Simulation {
         int seed = choices.next(1 << 20);
         this.names = new Random(seed);
         this.keys = new SimulatedKeys(choices, seed % 2 == 1);
-        this.encryption = new EncryptionChecks(place, keys.use());
-        this.checks = new Checks(place, keys.all().signer(), encryption);
+        this.hasIncrements = seed / 2 % 2 == 1;
+        this.checks = new Checks(place, keys, coverage);
         this.actions = new SimulatedActions(choices, place, checks, this);
+        this.disturbances = new Disturbances(choices, this, place, checks, storeClock, storeFaults);
+        this.overtaking = new Overtaking(choices, this, actions, checks);
         place.setClock(storeClock);
         if (choices.oneIn(2)) {
             place.linkObjects(name -> BackupNames.idOfManifest(name).isPresent());
@@ -93,28 +85,25 @@ final class Simulation {
     }
 
     private void addNodes(String writer) {
-        Optional<Duration> minAge =
-                choices.oneIn(3) ? Optional.of(Duration.ofHours(1 + choices.next(20))) : Optional.empty();
-        RetentionRule rule = new RetentionRule(new RuleName("rule-1"), 1 + choices.next(3), minAge);
         int members = 1 + choices.next(2);
-        boolean isCluster = members > 1 && choices.oneIn(3);
-        SimulatedTables tables = new SimulatedTables(isCluster ? 2 : 1);
-        tables.put(new TableName("t1"), "t1 of " + writer);
-        if (choices.oneIn(2)) {
-            tables.put(new TableName("t2"), "t2 of " + writer);
-            if (keys.areUsed() && choices.oneIn(6)) {
-                tables.makeUnreadable(new TableName("t2"));
-            }
-        }
-        SimulatedWriter user = new SimulatedWriter(new WriterName(writer), tables, rule, isCluster);
+        boolean isCluster = members > 1 && choices.oneIn(hasIncrements ? 2 : 3);
+        SimulatedWriter user = SimulatedWriter.choose(choices, writer, isCluster, keys.areUsed());
+        checks.contents().addWriter(user);
+        Increments increments = hasIncrements ? Increments.choose(choices) : Increments.NEVER;
         List<KeyPair> recipients = keys.firstRecipients();
         for (int i = 0; i < members; i++) {
-            join(user, keys.ofNewNode(recipients));
+            join(user, keys.ofNewNode(recipients), increments);
+        }
+        if (hasIncrements) {
+            user.tables()
+                    .tables()
+                    .forEach(table -> actions.changeFiles(members(user).get(0), table));
         }
     }
 
-    private SimulatedNode join(SimulatedWriter writer, NodeKeys own) {
+    private SimulatedNode join(SimulatedWriter writer, NodeKeys own, Increments increments) {
         SimulatedNode node = new SimulatedNode("n" + ++started, writer, new SimulatedClock(time), own, names);
+        node.increments = increments;
         nodes.add(node);
         return node;
     }
@@ -126,6 +115,14 @@ final class Simulation {
 
     SimulatedKeys keys() {
         return keys;
+    }
+
+    boolean hasIncrements() {
+        return hasIncrements;
+    }
+
+    Coverage coverage() {
+        return coverage;
     }
 
     Fault.Counts faults() {
@@ -144,72 +141,36 @@ final class Simulation {
 
     /** Plays the history. */
     void run() throws IOException {
+        if (hasIncrements) { // Later backups have something to share.
+            actions.backUpForRule(nodes.get(0));
+            runAtOnce(0);
+        }
         actions.backUp(nodes.get(0)); // Both writers take part in each history.
         actions.backUp(nodes.get(nodes.size() - 1));
         while (choices.beginStep(choices.steps().size() <= MIN_STEPS || faults.total() < MIN_FAULTS)) {
             time.advance(Duration.ofMinutes(10));
-            storeFaults.setUnreachable(unreachableFor-- > 0);
-            if (choices.oneIn(8)) {
-                fault();
-                checks.check(Deleter.OF_OTHERS);
-            }
+            disturbances.beforeTurn(nodes);
             if (running.isEmpty() || (running.size() < MAX_PROCESSES && choices.oneIn(2))) {
                 actions.begin(choices.pick(nodes));
             }
             runOne();
         }
-        end();
+        overtaking.end();
+        storeFaults.setUnreachable(false);
+        storeFaults.runLateWrites();
+        checks.check(Deleter.OF_OTHERS);
+        new FinalCleanup(this, actions, place, checks).run(nodes);
+        coverage.add(Coverage.Event.HISTORIES_WITH_ENCRYPTION, keys.areUsed() ? 1 : 0);
+        coverage.add(Coverage.Event.HISTORIES_WITH_INCREMENTS, hasIncrements ? 1 : 0);
+        coverage.add(Coverage.Event.REMOVED_PIECES, checks.pieces().removedCount());
     }
 
-    private void fault() throws IOException {
-        SimulatedNode node = choices.pick(nodes);
-        switch (choices.next(keys.areUsed() ? 10 : 7)) {
-            case 0 -> turn(choices.oneIn(2) ? storeClock : node.clock);
-            case 1 -> damage(checks.files(), Fault.DAMAGED_FILE);
-            case 2 -> copy(node);
-            case 3 -> replace(node);
-            case 4 -> {
-                occur(Fault.UNREACHABLE_STORE, "");
-                unreachableFor = 1 + choices.next(10);
-            }
-            case 5 -> cancelOne();
-            case 6 -> storeFaults.runLateWrites();
-            default -> changeKeys(node);
-        }
-    }
-
-    /** Changes the keys of a node, and mostly those of the other nodes of its writer with them. */
-    private void changeKeys(SimulatedNode node) {
-        List<SimulatedNode> changed = choices.oneIn(3) ? List.of(node) : members(node.writer);
-        keys.change(changed);
-        occur(Fault.CHANGED_KEYS, changed + " " + changed.get(0).keys);
-    }
-
-    private void occur(Fault fault, Object details) {
+    void occur(Fault fault, Object details) {
         faults.add(fault);
         history.add(fault + " " + details);
     }
 
-    private void turn(SimulatedClock clock) {
-        clock.turn(Duration.ofDays(choices.next(800) - 400L));
-        occur(Fault.CLOCK_JUMP, clock == storeClock ? "store " + clock : clock);
-    }
-
-    private void damage(List<ObjectName> files, Fault fault) throws IOException {
-        if (!files.isEmpty()) {
-            ObjectName file = choices.pick(files);
-            checks.addDamage(file);
-            byte[] content = "damaged".getBytes(UTF_8);
-            if (keys.areUsed() && choices.oneIn(2)) { // Without a private key, only the hash shows this.
-                content = place.read(file, Integer.MAX_VALUE).orElseThrow().clone();
-                content[content.length - 1]++;
-            }
-            place.replace(file, content);
-            occur(fault, file);
-        }
-    }
-
-    private void cancelOne() {
+    void cancelOne() {
         List<SimulatedJob> jobs =
                 running.stream().flatMap(each -> each.job().stream()).toList();
         if (!jobs.isEmpty()) {
@@ -223,12 +184,12 @@ final class Simulation {
     }
 
     /** Another node with the same id continues all backups of a node. */
-    private void copy(SimulatedNode node) {
+    void copy(SimulatedNode node) {
         if (nodes.size() < MAX_NODES) {
             SimulatedNode copy = node.copy();
             nodes.add(copy);
             occur(Fault.CLONED_NODE, node);
-            mayChangeKeys(copy);
+            disturbances.mayChangeSettings(copy);
             for (Running each : List.copyOf(running)) {
                 if (each.process().node == node
                         && each.job().isPresent()
@@ -239,8 +200,10 @@ final class Simulation {
         }
     }
 
-    private void replace(SimulatedNode node) throws IOException {
-        occur(Fault.REPLACED_NODE, node + " by " + join(node.writer, keys.ofNewNode(node.keys.recipients())));
+    void replace(SimulatedNode node) throws IOException {
+        occur(
+                Fault.REPLACED_NODE,
+                node + " by " + join(node.writer, keys.ofNewNode(node.keys.recipients()), node.increments));
         nodes.remove(node);
         for (Running each : List.copyOf(running)) {
             if (each.process().node == node) {
@@ -282,7 +245,8 @@ final class Simulation {
             SimulatedProcess.Work work) {
         SimulatedProcess process =
                 new SimulatedProcess(node, ++started + " on " + node + ": " + name, storeFaults, work);
-        store.setHook(encryption.watching(deleter.watching(process, this, checks), own));
+        store.setHook(
+                overtaking.watching(checks.watching(deleter.watching(process, this, checks), own), process, deleter));
         running.add(new Running(process, job, deleter));
         history.add("begin " + process + (keys.areUsed() ? " " + own : ""));
         return process;
@@ -292,11 +256,40 @@ final class Simulation {
     void mayFindDamage(SimulatedNode node, BackupId other) throws IOException {
         Optional<Manifest> newest = checks.newestBeside(other);
         if (newest.isPresent() && choices.oneIn(4)) {
-            damage(newest.get().files().map(BackupFile::name).toList(), Fault.FOUND_DAMAGE);
-            storeFaults.planNone(); // The verification has no thread of its own, so it cannot wait for a reply.
+            disturbances.damage(newest.get());
             actions.verify(node, newest.get().id());
-            run(running.get(running.size() - 1), 0);
+            runAtOnce(0);
         }
+    }
+
+    /**
+     * Gives the newest process a turn without faults.
+     *
+     * @param operations after which it waits again; 0 if it runs to its end
+     */
+    void runAtOnce(int operations) throws IOException {
+        storeFaults.planNone(); // It may have no thread of its own, so it cannot wait for a reply.
+        run(running.get(running.size() - 1), operations);
+    }
+
+    /** Receives what a restore takes for damage. */
+    void reportDamage(SimulatedNode node, BackupId backup, ObjectName file, String reason) {
+        checks.reportDamage(backup, file);
+        if (hasIncrements && nodes.contains(node)) {
+            actions.recordDamage(node, backup, file, reason);
+        }
+    }
+
+    /** Returns whether a job may still write a backup. */
+    boolean isWritten(BackupId id) {
+        return running.stream()
+                .anyMatch(each -> each.job().orElse(null) instanceof BackupJob job
+                        && job.backup().equals(id));
+    }
+
+    /** Returns whether the active process has met a fault. */
+    boolean hadFault() {
+        return active.hadFault();
     }
 
     /** Sometimes kills the active process at its next operation. */
@@ -306,9 +299,9 @@ final class Simulation {
         }
     }
 
-    /** Does the same less often, and only in a history in which the next process may have other keys. */
-    void mayKillForOtherKeys() {
-        if (keys.areUsed() && choices.oneIn(2)) {
+    /** Does the same less often, and only in a history in which the next process may have other keys or another policy. */
+    void mayKillForOtherSettings() {
+        if ((keys.areUsed() || hasIncrements) && choices.oneIn(2)) {
             mayKill();
         }
     }
@@ -351,6 +344,9 @@ final class Simulation {
         int fault = choices.next(5 * OPERATION_FAULTS.size());
         if (fault > 0 && fault <= OPERATION_FAULTS.size()) {
             Fault planned = OPERATION_FAULTS.get(fault - 1);
+            if (planned == Fault.FAILED_OPERATION && hasIncrements && choices.oneIn(2)) {
+                planned = Fault.FULL_STORE;
+            }
             operations = planned == Fault.DELAYED_REPLY ? Math.max(1, operations) : operations;
             storeFaults.plan(
                     planned, choices.next(operations == 0 ? 2 * MAX_OPERATIONS : operations), choices.next(MAX_PAUSE));
@@ -379,7 +375,7 @@ final class Simulation {
         checks.check(turn.deleter());
         if (process.isEnded()) {
             running.remove(turn);
-            requireExpected(process);
+            process.requireExpectedEnd();
             turn.job().filter(job -> job.continuesAfter(process)).ifPresent(this::repeat);
         }
     }
@@ -390,75 +386,12 @@ final class Simulation {
             cancel(job);
         }
         if (job.inNewProcess) {
-            mayChangeKeys(job.node);
+            disturbances.mayChangeSettings(job.node);
         }
         attempt(job);
     }
 
-    /** Often lets another process continue a job with other keys. */
-    private void mayChangeKeys(SimulatedNode node) {
-        if (keys.areUsed() && choices.oneIn(2)) {
-            changeKeys(node);
-        }
-    }
-
-    private static void requireExpected(SimulatedProcess process) {
-        Throwable failure = process.failure();
-        if (failure instanceof Violation violation) {
-            throw violation;
-        }
-        boolean expected = failure == null
-                || failure instanceof IOException
-                || failure instanceof RejectedRequestException
-                || failure instanceof JobStoppedException
-                || failure instanceof BackupConflictException;
-        if (!expected) {
-            Violation violation = new Violation("a process fails unexpectedly", process + ": " + failure);
-            violation.initCause(failure);
-            throw violation;
-        }
-    }
-
-    /** Everything works again. An operator removes what nodes have left that do not exist any more, and each node collects garbage. */
-    private void end() throws IOException {
-        storeFaults.setUnreachable(false);
-        storeFaults.runLateWrites();
-        checks.check(Deleter.OF_OTHERS);
-        runAll();
-        if (place.list("", "", 1_000).stream()
-                .anyMatch(object -> MarkerName.of(object.name()).isPresent())) {
-            for (SimulatedNode node : nodes) {
-                actions.collectMarkers(node);
-                runAll();
-            }
-            for (StoredObject object : place.list("", "", 1_000)) {
-                if (isRestore(object)) {
-                    place.delete(object.name());
-                }
-            }
-        }
-        actions.collect(nodes.get(0));
-        runAll();
-        for (SimulatedNode node : nodes) {
-            for (int runs = 0; runs < 3 && checks.hasUnusedDeclaration(node.writer.name()); runs++) {
-                actions.collect(node);
-                runAll();
-            }
-        }
-        for (StoredObject object : place.list("", "", 1_000)) {
-            BackupNames.idOfLock(object.name()).ifPresent(id -> actions.abort(nodes.get(0), id));
-            runAll();
-        }
-        checks.requireNoLeftovers();
-    }
-
-    private static boolean isRestore(StoredObject object) {
-        return MarkerName.of(object.name())
-                .filter(name -> name.kind() == MarkerName.Kind.RESTORE)
-                .isPresent();
-    }
-
-    private void runAll() throws IOException {
+    void runAll() throws IOException {
         while (!running.isEmpty()) {
             run(running.get(0), 0);
         }

@@ -49,15 +49,16 @@ class SimulatorTest {
     void noHistoryLosesAGoodBackup() throws Exception {
         StressRun run = StressRun.start(StressRun.Kind.SIMULATOR, HISTORIES);
         Fault.Counts faults = new Fault.Counts();
+        Coverage coverage = new Coverage();
         long start = System.nanoTime();
         int histories = 0;
-        int encrypted = 0;
         try {
             for (; run.continuesAfter(histories); histories++) {
                 long seed = run.seed() + histories;
-                Future<Boolean> played = THREADS.submit(() -> play(seed, faults));
+                Future<Simulation> played = THREADS.submit(() -> play(seed));
                 try {
-                    encrypted += played.get() ? 1 : 0;
+                    faults.add(played.get().faults());
+                    coverage.add(played.get().coverage());
                 } catch (ExecutionException e) {
                     throw new AssertionError(e.getCause().getMessage(), e.getCause());
                 }
@@ -65,18 +66,15 @@ class SimulatorTest {
         } finally {
             double seconds = (System.nanoTime() - start) / 1e9;
             StressRun.print(String.format(
-                    Locale.ROOT,
-                    "%d histories, %d with encryption, %.0f/s: %s",
-                    histories,
-                    encrypted,
-                    histories / seconds,
-                    faults));
+                    Locale.ROOT, "%d histories, %.0f/s: %s; %s", histories, histories / seconds, coverage, faults));
         }
         assertThat(faults.total()).isGreaterThan(histories);
+        if (histories >= HISTORIES) {
+            assertThat(Coverage.Event.values()).allMatch(event -> coverage.of(event) > 0);
+        }
     }
 
-    /** Returns whether the history has encryption. */
-    private static boolean play(long seed, Fault.Counts faults) throws IOException {
+    private static Simulation play(long seed) throws IOException {
         Choices choices = Choices.of(seed);
         Simulation simulation = new Simulation(choices, THREADS);
         try {
@@ -86,8 +84,7 @@ class SimulatorTest {
                     "-Dstress.simulator=1 -Dstress.seed=" + seed + "\n" + reduce(choices.steps(), violation),
                     violation);
         }
-        faults.add(simulation.faults());
-        return simulation.keys().areUsed();
+        return simulation;
     }
 
     /** Returns a short history with the same kind of violation. */
@@ -125,14 +122,14 @@ class SimulatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                " 84 | is canceled after a crash, with a table in place",
-                "256 | has lost its temporary name",
-                " 18 | is not on the disk",
-                " 46 | was found damaged meanwhile",
-                " 49 | was found damaged meanwhile",
-                " 34 | continues with other recipients",
-                "  6 | Give all members the same recipients",
-                " 42 | This node cannot restore or rehearse it"
+                " 11 | is canceled after a crash, with a table in place",
+                " 67 | has lost its temporary name",
+                " 57 | is not on the disk",
+                "  4 | was found damaged meanwhile",
+                "  6 | was found damaged meanwhile",
+                "  2 | continues with other recipients",
+                " 40 | Give all members the same recipients",
+                "  1 | This node cannot restore or rehearse it"
             })
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
         assertThat(history(seed)).anyMatch(line -> line.contains(event));

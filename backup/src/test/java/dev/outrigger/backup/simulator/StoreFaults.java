@@ -61,6 +61,9 @@ final class StoreFaults {
     }
 
     private static Fault possible(Fault planned, Operation operation, String object) {
+        if (planned == Fault.FULL_STORE && (!WRITES.contains(operation) || operation == Operation.DELETE)) {
+            return Fault.FAILED_OPERATION;
+        }
         if (!WRITES.contains(operation)) {
             if (planned == Fault.KILLED_WRITER) {
                 return Fault.KILLED_PROCESS;
@@ -80,6 +83,10 @@ final class StoreFaults {
 
     void addLateWrite(Step<?> write) {
         lateWrites.add(write);
+    }
+
+    boolean hasLateWrites() {
+        return !lateWrites.isEmpty();
     }
 
     /** Executes the writes that were late, in their order. */

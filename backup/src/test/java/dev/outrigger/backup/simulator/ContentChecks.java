@@ -1,0 +1,60 @@
+package dev.outrigger.backup.simulator;
+
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.ObjectName;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Checks that each shard of a new backup has exactly the files of its snapshot. Used by one thread at a time. */
+final class ContentChecks {
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final MemoryStore store;
+    private final PieceChecks pieces;
+    private final Map<WriterName, SimulatedTables> sources = new HashMap<>();
+
+    ContentChecks(MemoryStore store, PieceChecks pieces) {
+        this.store = store;
+        this.pieces = pieces;
+    }
+
+    void addWriter(SimulatedWriter writer) {
+        sources.put(writer.name(), writer.tables());
+    }
+
+    /** Reads all files of a new backup. A piece that the history has damaged counts as it was written. */
+    void require(Manifest backup) throws IOException {
+        Map<ObjectName, byte[]> files = new HashMap<>();
+        for (BackupFile file : backup.files().toList()) {
+            byte[] stored = store.read(file.name(), MAX_BYTES)
+                    .filter(content -> Sha256.of(content).equals(file.sha256()))
+                    .orElseThrow(() -> new Violation("a new backup is damaged", file.name()));
+            List<KeyPair> recipients = Piece.isList(file.name()) ? List.of() : NodeKeys.recipientsOf(backup);
+            files.put(file.name(), StandardTools.decrypt(file.name(), stored, recipients));
+        }
+        SimulatedTables source = sources.get(backup.origin().orElseThrow().writer());
+        for (ManifestTable table : backup.tables()) {
+            if (!SimulatedTables.isComplete(table)) {
+                throw new Violation("a shard is missing in a new backup", table);
+            }
+            for (ManifestShard shard : table.shards()) {
+                ObjectName file = shard.file().name();
+                byte[] tar = Piece.isList(file)
+                        ? pieces.read(backup, file, files.get(file))
+                        : StandardTools.decompress(file, files.get(file));
+                if (!StandardTools.extract(file, tar).equals(source.snapshotOf(shard))) {
+                    throw new Violation("a shard differs from its snapshot", file);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.outrigger.backup.simulator;
+
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** How often histories have reached what the checks of increments need. Used by one thread at a time. */
+final class Coverage {
+
+    /** What is counted. */
+    enum Event {
+        HISTORIES_WITH_ENCRYPTION,
+        HISTORIES_WITH_INCREMENTS,
+        INCREMENTAL_BACKUPS,
+        BACKUPS_THAT_SHARE,
+        WITH_AN_ID_USED_AGAIN,
+        LISTED_PIECES,
+        SHARED_PIECES,
+        REMOVED_PIECES,
+        /** A verification or a restore has found a damaged piece that another backup has too. */
+        SHARED_DAMAGE_FOUND
+    }
+
+    private final Map<Event, Long> counts = new EnumMap<>(Event.class);
+
+    void add(Event event, long times) {
+        counts.merge(event, times, Long::sum);
+    }
+
+    void add(Coverage other) {
+        other.counts.forEach(this::add);
+    }
+
+    long of(Event event) {
+        return counts.getOrDefault(event, 0L);
+    }
+
+    @Override
+    public String toString() {
+        return Stream.of(Event.values())
+                .map(event -> event.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + of(event))
+                .collect(Collectors.joining(", "));
+    }
+}

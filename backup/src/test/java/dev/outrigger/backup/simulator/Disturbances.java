@@ -1,0 +1,192 @@
+package dev.outrigger.backup.simulator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.ObjectName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The faults that occur between two turns. Used by one thread at a time. */
+final class Disturbances {
+
+    private static final byte[] GARBAGE = "damaged".getBytes(UTF_8);
+
+    private final Choices choices;
+    private final Simulation simulation;
+    private final MemoryStore place;
+    private final Checks checks;
+    private final SimulatedClock storeClock;
+    private final StoreFaults storeFaults;
+    private int unreachableFor;
+
+    Disturbances(
+            Choices choices,
+            Simulation simulation,
+            MemoryStore place,
+            Checks checks,
+            SimulatedClock storeClock,
+            StoreFaults storeFaults) {
+        this.choices = choices;
+        this.simulation = simulation;
+        this.place = place;
+        this.checks = checks;
+        this.storeClock = storeClock;
+        this.storeFaults = storeFaults;
+    }
+
+    /** Sometimes lets a fault occur. Called once for each step. */
+    void beforeTurn(List<SimulatedNode> nodes) throws IOException {
+        storeFaults.setUnreachable(unreachableFor-- > 0);
+        if (choices.oneIn(8)) {
+            fault(choices.pick(nodes));
+            checks.check(Deleter.OF_OTHERS);
+        }
+        if (simulation.hasIncrements() && choices.oneIn(12)) {
+            faultOfIncrements(choices.pick(nodes));
+            checks.check(Deleter.OF_OTHERS);
+        }
+    }
+
+    private void fault(SimulatedNode node) throws IOException {
+        switch (choices.next(simulation.keys().areUsed() ? 10 : 7)) {
+            case 0 -> turn(choices.oneIn(2) ? storeClock : node.clock);
+            case 1 -> damage(checks.files(), Fault.DAMAGED_FILE);
+            case 2 -> simulation.copy(node);
+            case 3 -> simulation.replace(node);
+            case 4 -> {
+                simulation.occur(Fault.UNREACHABLE_STORE, "");
+                unreachableFor = 1 + choices.next(10);
+            }
+            case 5 -> simulation.cancelOne();
+            case 6 -> storeFaults.runLateWrites();
+            default -> changeKeys(node);
+        }
+    }
+
+    private void faultOfIncrements(SimulatedNode node) throws IOException {
+        switch (choices.next(8)) {
+            case 0, 1, 2 ->
+                damagePiece(
+                        checks.backups().isEmpty() || choices.oneIn(4)
+                                ? checks.pieces().undamaged()
+                                : checks.damage().piecesOf(choices.pick(checks.backups())));
+            case 3 -> changePolicy(node);
+            case 4 -> freeName();
+            default -> {
+                if (node.writer.isCluster()) {
+                    node.writer.tables().electOtherLeaders();
+                    simulation.occur(Fault.CHANGED_LEADERS, node.writer.name());
+                }
+            }
+        }
+    }
+
+    /** Often lets the next process of a node start with other keys, or another policy. */
+    void mayChangeSettings(SimulatedNode node) {
+        if (simulation.keys().areUsed() && choices.oneIn(2)) {
+            changeKeys(node);
+        }
+        if (simulation.hasIncrements() && choices.oneIn(node.increments.seriesLength() == 0 ? 2 : 5)) {
+            changePolicy(node);
+        }
+    }
+
+    /** Changes the keys of a node, and mostly those of the other nodes of its writer with them. */
+    private void changeKeys(SimulatedNode node) {
+        List<SimulatedNode> changed = withOthers(node);
+        simulation.keys().change(changed);
+        simulation.occur(Fault.CHANGED_KEYS, changed + " " + changed.get(0).keys);
+    }
+
+    private void changePolicy(SimulatedNode node) {
+        List<SimulatedNode> changed = withOthers(node);
+        Increments increments = node.increments.change(choices);
+        changed.forEach(each -> each.increments = increments);
+        simulation.occur(Fault.CHANGED_POLICY, changed + " " + increments);
+    }
+
+    private List<SimulatedNode> withOthers(SimulatedNode node) {
+        return choices.oneIn(3) ? List.of(node) : simulation.members(node.writer);
+    }
+
+    private void turn(SimulatedClock clock) {
+        clock.turn(Duration.ofDays(choices.next(800) - 400L));
+        simulation.occur(Fault.CLOCK_JUMP, clock == storeClock ? "store " + clock : clock);
+    }
+
+    /** Damages a file or a piece of a backup on which a deletion relies. */
+    void damage(Manifest backup) throws IOException {
+        List<Piece> pieces = checks.damage().piecesOf(backup);
+        if (pieces.isEmpty() || choices.oneIn(4)) {
+            damage(backup.files().map(BackupFile::name).toList(), Fault.FOUND_DAMAGE);
+        } else {
+            damagePiece(pieces);
+        }
+    }
+
+    private void damage(List<ObjectName> files, Fault fault) throws IOException {
+        if (!files.isEmpty()) {
+            ObjectName file = choices.pick(files);
+            checks.damage().add(file);
+            // Without a private key, only the hash shows a changed byte.
+            boolean oneByte = (simulation.keys().areUsed() || Piece.isList(file)) && choices.oneIn(2);
+            place.replace(file, oneByte ? withOtherByte(place, file) : GARBAGE);
+            simulation.occur(fault, file);
+        }
+    }
+
+    /** Prefers a piece that several backups have. */
+    private void damagePiece(List<Piece> pieces) throws IOException {
+        List<Piece> undamaged = pieces.stream()
+                .filter(piece -> !checks.damage().isChanged(piece))
+                .toList();
+        List<Piece> shared =
+                undamaged.stream().filter(checks.pieces()::isShared).toList();
+        if (undamaged.isEmpty()) {
+            return;
+        }
+        Piece piece = choices.pick(shared.isEmpty() || choices.oneIn(4) ? undamaged : shared);
+        Fault fault = choices.pick(
+                List.of(Fault.ROTTEN_PIECE, Fault.ROTTEN_PIECE, Fault.REPLACED_PIECE, Fault.MISSING_PIECE));
+        checks.damage().add(piece, fault != Fault.ROTTEN_PIECE);
+        MemoryStore store = place.pieces();
+        switch (fault) {
+            case ROTTEN_PIECE -> store.changeUnnoticed(piece.file(), withOtherByte(store, piece.file()));
+            case REPLACED_PIECE ->
+                store.replace(piece.file(), choices.oneIn(2) ? GARBAGE : withOtherByte(store, piece.file()));
+            default -> store.delete(piece.file());
+        }
+        simulation.occur(fault, piece);
+    }
+
+    private static byte[] withOtherByte(MemoryStore store, ObjectName file) throws IOException {
+        byte[] content = store.read(file, Integer.MAX_VALUE).orElseThrow().clone();
+        content[content.length - 1]++;
+        return content;
+    }
+
+    /** That release is safe only while nobody writes or restores the backup, and if nobody uses its id again. */
+    private void freeName() throws IOException {
+        List<BackupId> idle = new ArrayList<>();
+        for (Manifest backup : checks.incrementalBackups()) {
+            if (!simulation.isWritten(backup.id())
+                    && !checks.isRestored(backup.id())
+                    && place.stat(new BackupNames(backup.id()).lock()).isEmpty()) {
+                idle.add(backup.id());
+            }
+        }
+        if (!idle.isEmpty() && !storeFaults.hasLateWrites()) {
+            BackupId id = choices.pick(idle);
+            checks.allowFreeName(id);
+            OlderRelease.free(place, id);
+            simulation.occur(Fault.FREED_NAME, id);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.outrigger.backup.simulator;
+
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.json.JsonReader;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** What verifications and restores have found, and whether that is right. Used by one thread at a time. */
+final class Findings {
+
+    private static final Pattern PIECE = Pattern.compile("piece: (pieces/\\S+\\.zst(\\.age)?)");
+
+    private final Damage damage;
+    private final Coverage coverage;
+
+    /** The results of verifications that exist now, with the damaged files that each names. */
+    private final Map<VerificationName, Set<String>> results = new HashMap<>();
+
+    private final Set<BackupId> everVerified = new HashSet<>();
+    private final Set<BackupId> everDamaged = new HashSet<>();
+
+    /** The pieces whose finder has stored all its results. */
+    private final Set<Piece> knownPieces = new HashSet<>();
+
+    Findings(Damage damage, Coverage coverage) {
+        this.damage = damage;
+        this.coverage = coverage;
+    }
+
+    /** @param exists whether the backup of the result exists */
+    void add(VerificationName name, byte[] content, boolean exists) {
+        Set<String> files = new HashSet<>();
+        if (name.outcome() == Outcome.DAMAGED) {
+            everDamaged.add(name.id());
+            JsonReader.object(content).objects("findings").forEach(finding -> files.add(finding.string("file")));
+            if (exists && !files.stream().map(ObjectName::new).allMatch(damage::concerns)) {
+                throw new Violation("a good file is recorded as damaged", files);
+            }
+        } else if (name.outcome().isFine()) {
+            everVerified.add(name.id());
+        }
+        results.put(name, files);
+    }
+
+    void remove(VerificationName name) {
+        results.remove(name);
+    }
+
+    boolean wasVerified(BackupId id) {
+        return everVerified.contains(id);
+    }
+
+    boolean wasDamaged(BackupId id) {
+        return everDamaged.contains(id);
+    }
+
+    /**
+     * Checks that the damaged pieces of a stored result have marked all backups that have them.
+     *
+     * @param backups that existed when the finder began, and still do
+     */
+    void requireShared(VerificationResult stored, List<Manifest> backups, Set<String> markedSeries) {
+        for (DamagedFile finding : stored.findings()) {
+            Matcher reason = PIECE.matcher(finding.reason());
+            if (reason.lookingAt()) {
+                Piece piece = Piece.parse(reason.group(1));
+                if (!markedSeries.contains(piece.series())) {
+                    throw new Violation("a damaged piece does not mark its series", piece);
+                }
+                List<Manifest> others = backups.stream()
+                        .filter(backup -> !backup.id().equals(stored.id()))
+                        .filter(backup -> has(backup, Set.of(piece)))
+                        .toList();
+                others.forEach(other -> requireMarked(other, piece));
+                coverage.add(Coverage.Event.SHARED_DAMAGE_FOUND, others.isEmpty() ? 0 : 1);
+                knownPieces.add(piece);
+            } else if (Piece.isList(finding.file()) && !damage.isChanged(finding.file())) {
+                throw new Violation("a finding does not name its piece", finding);
+            }
+        }
+    }
+
+    private boolean has(Manifest backup, Set<Piece> pieces) {
+        return backup.files().anyMatch(file -> isReadableListWith(file.name(), pieces));
+    }
+
+    /** Nobody can know what a damaged list names. */
+    private boolean isReadableListWith(ObjectName file, Set<Piece> pieces) {
+        return damage.names(file, pieces) && !damage.isChanged(file);
+    }
+
+    private void requireMarked(Manifest backup, Piece piece) {
+        Knowledge known = knowledge(Set.of(), Set.of(), 0);
+        boolean isMarked = backup.files()
+                .map(BackupFile::name)
+                .filter(file -> isReadableListWith(file, Set.of(piece)))
+                .allMatch(list -> known.damagedFiles().contains(list.value()));
+        if (!isMarked || !known.isDamaged(backup.id())) {
+            throw new Violation("a damaged piece does not mark a backup that has it", piece + " of " + backup.id());
+        }
+    }
+
+    /** Returns what is known now. In a marked series, a damaged piece counts as known to all backups that have passed no verification. */
+    Knowledge knowledge(Set<String> markedSeries, Set<DroppedCopies.Copy> dropped, long time) {
+        Set<Piece> known = Set.copyOf(knownPieces);
+        Set<Piece> suspected = damage.pieces().stream()
+                .filter(piece -> markedSeries.contains(piece.series()))
+                .collect(Collectors.toSet());
+        return Knowledge.of(
+                results,
+                (backup, file) ->
+                        isReadableListWith(file, known) || (!wasVerified(backup) && damage.names(file, suspected)),
+                dropped,
+                time);
+    }
+}

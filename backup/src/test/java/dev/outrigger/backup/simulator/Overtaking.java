@@ -1,0 +1,110 @@
+package dev.outrigger.backup.simulator;
+
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.MemoryStore.Step;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Lets other processes of a writer overtake one that joins or sweeps a series. Random turns rarely fit a whole backup and a deletion between two
+ * given operations. Used by one thread at a time.
+ */
+final class Overtaking {
+
+    private static final int MAX_TIMES = 3;
+    private static final int MAX_OPERATIONS = 60;
+    private static final int MAX_PAUSE = 6;
+
+    private final Choices choices;
+    private final Simulation simulation;
+    private final SimulatedActions actions;
+    private final Checks checks;
+    private final Map<String, SimulatedWriter> writers = new HashMap<>();
+    private int timesLeft = MAX_TIMES;
+    private boolean isActive;
+
+    Overtaking(Choices choices, Simulation simulation, SimulatedActions actions, Checks checks) {
+        this.choices = choices;
+        this.simulation = simulation;
+        this.actions = actions;
+        this.checks = checks;
+    }
+
+    /** Lets no further process be overtaken. */
+    void end() {
+        timesLeft = 0;
+    }
+
+    /** Returns the hook of a process. It is overtaken before it writes a member file, or before or after it lists a series. */
+    MemoryStore.Hook watching(MemoryStore.Hook hook, SimulatedProcess process, Deleter deleter) {
+        return new MemoryStore.Hook() {
+            @Override
+            public <T> T run(Operation operation, String name, Step<T> step) throws IOException {
+                Optional<String> series = Piece.seriesOf(name);
+                boolean lists = operation == Operation.LIST;
+                boolean joins = operation == Operation.PUT_IF_ABSENT && name.contains(Piece.MEMBER);
+                if (series.isEmpty() || !(lists || joins)) {
+                    return hook.run(operation, name, step);
+                }
+                if (joins) {
+                    writers.putIfAbsent(series.get(), process.node.writer);
+                    mayOvertake(process, deleter, series.get(), 6, Overtaking.this::beforeJoining);
+                    return hook.run(operation, name, step);
+                }
+                T listed = hook.run(operation, name, step);
+                mayOvertake(process, deleter, series.get(), 8, Overtaking.this::duringSweep);
+                return listed;
+            }
+        };
+    }
+
+    /** What others do. */
+    @FunctionalInterface
+    private interface Script {
+
+        /** @param base the newest backup of the series */
+        void play(SimulatedNode node, Manifest base) throws IOException;
+    }
+
+    private void mayOvertake(SimulatedProcess process, Deleter deleter, String series, int oneIn, Script script)
+            throws IOException {
+        if (isActive || timesLeft == 0 || process.isDead() || !writers.containsKey(series) || !choices.oneIn(oneIn)) {
+            return;
+        }
+        checks.check(deleter); // The changes so far are those of this process.
+        Optional<Manifest> base = checks.newestOf(series);
+        if (base.isPresent()) {
+            timesLeft--;
+            isActive = true;
+            simulation.occur(Fault.OVERTAKEN_PROCESS, process);
+            script.play(choices.pick(simulation.members(writers.get(series))), base.get());
+            isActive = false;
+        }
+    }
+
+    /** The base is deleted. Its sweep may have decided what it removes, and be paused. */
+    private void beforeJoining(SimulatedNode node, Manifest base) throws IOException {
+        SimulatedProcess deletion = actions.delete(node, base.id(), true);
+        if (choices.oneIn(4)) {
+            simulation.runAtOnce(0);
+        } else {
+            deletion.stopBefore((operation, name) -> operation == Operation.DELETE && name.startsWith(Piece.DIRECTORY));
+            simulation.runAtOnce(Integer.MAX_VALUE);
+            deletion.pause(choices.next(MAX_PAUSE));
+        }
+    }
+
+    /** Another backup joins the series, and its base may be deleted. */
+    private void duringSweep(SimulatedNode node, Manifest base) throws IOException {
+        actions.backUpForRule(node);
+        simulation.runAtOnce(choices.oneIn(4) ? 1 + choices.next(MAX_OPERATIONS) : 0);
+        if (choices.oneIn(2)) {
+            actions.delete(node, base.id(), true);
+            simulation.runAtOnce(0);
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package dev.outrigger.backup.simulator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.MemoryStore.Step;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Checks the store of pieces after each turn. A piece that a backup names is read once, when the first such backup is committed. After that it
+ * is enough that its version stays. Used by one thread at a time.
+ */
+final class PieceChecks {
+
+    private static final int MAX_BYTES = 1 << 20;
+    private static final Set<Operation> WRITES =
+            EnumSet.of(Operation.COMMIT, Operation.PUT_IF_ABSENT, Operation.REPLACE);
+
+    private final MemoryStore store;
+    private final Damage damage;
+    private final EncryptionChecks encryption;
+
+    /** Every piece that was ever written, as it was. */
+    private final Map<Piece, Written> written = new HashMap<>();
+
+    /** The pieces that exist, unless the history has removed them, by name. */
+    private final SortedMap<ObjectName, Piece> existing = new TreeMap<>();
+
+    private final Map<Piece, byte[]> raw = new HashMap<>();
+    private final Set<String> memberFiles = new HashSet<>();
+    private final Set<String> markedSeries = new HashSet<>();
+
+    /** The pieces of the backups that exist, and the backups that have each. */
+    private final Map<Piece, Set<BackupId>> needed = new HashMap<>();
+
+    /** The pieces that processes have removed since the last check. */
+    private final List<Piece> removed = new ArrayList<>();
+
+    private int removedCount;
+
+    /** The next check throws it, since the product may catch what an operation throws. */
+    private Optional<Violation> violation = Optional.empty();
+
+    private record Written(StoredObject object, byte[] content) {}
+
+    PieceChecks(MemoryStore place, Damage damage, EncryptionChecks encryption) {
+        this.store = place.pieces();
+        this.damage = damage;
+        this.encryption = encryption;
+    }
+
+    /** Returns the hook of a process, which follows each change of the store of pieces, also one that comes late. */
+    MemoryStore.Hook watching(MemoryStore.Hook process, NodeKeys keys) {
+        return new MemoryStore.Hook() {
+            @Override
+            public <T> T run(Operation operation, String name, Step<T> step) throws IOException {
+                if (!name.startsWith(Piece.DIRECTORY)
+                        || !(WRITES.contains(operation) || operation == Operation.DELETE)) {
+                    return process.run(operation, name, step);
+                }
+                return process.run(operation, name, () -> {
+                    T result = step.run();
+                    try {
+                        if (operation == Operation.DELETE) {
+                            remove(name);
+                        } else {
+                            add(name, keys);
+                        }
+                    } catch (Violation found) {
+                        violation = violation.or(() -> Optional.of(found));
+                    }
+                    return result;
+                });
+            }
+        };
+    }
+
+    private void add(String path, NodeKeys keys) throws IOException {
+        if (path.contains(Piece.MEMBER)) {
+            memberFiles.add(path);
+        } else if (path.endsWith(Piece.MARK)) {
+            markedSeries.add(Piece.seriesOf(path).orElseThrow());
+        } else {
+            Piece piece = Piece.parse(path);
+            byte[] content = store.read(piece.file(), MAX_BYTES).orElseThrow();
+            if (written.put(piece, new Written(store.stat(piece.file()).orElseThrow(), content)) != null) {
+                throw new Violation("the name of a piece is written twice", piece);
+            }
+            existing.put(piece.file(), piece);
+            requireMember(piece.series(), piece.writer());
+            encryption.requireHidden(path, content, true, keys.recipients());
+        }
+    }
+
+    private void remove(String path) {
+        if (path.contains(Piece.MEMBER) || path.endsWith(Piece.MARK)) {
+            throw new Violation("a member file or a mark is removed", path);
+        }
+        Piece piece = Piece.parse(path);
+        if (existing.remove(piece.file()) != null) {
+            removed.add(piece);
+            removedCount++;
+        }
+    }
+
+    private void requireMember(String series, BackupId backup) {
+        if (!memberFiles.contains(Piece.DIRECTORY + series + Piece.MEMBER + backup)) {
+            throw new Violation("a backup has pieces of a series without being a member", backup + " in " + series);
+        }
+    }
+
+    /** Returns the series that have a mark now. */
+    Set<String> markedSeries() {
+        return Set.copyOf(markedSeries);
+    }
+
+    /** Returns the pieces that exist, and that the history has not damaged. */
+    List<Piece> undamaged() {
+        return existing.values().stream()
+                .filter(piece -> !damage.isChanged(piece))
+                .toList();
+    }
+
+    boolean isShared(Piece piece) {
+        return needed.getOrDefault(piece, Set.of()).size() > 1;
+    }
+
+    /** Returns how many pieces processes have removed. */
+    int removedCount() {
+        return removedCount;
+    }
+
+    /** Checks each line of the list of a shard in a new backup, and returns the tar. */
+    byte[] read(Manifest backup, ObjectName list, byte[] lines) {
+        ByteArrayOutputStream tar = new ByteArrayOutputStream();
+        List<Piece> pieces = new ArrayList<>();
+        for (String line : new String(lines, UTF_8).lines().toList()) {
+            List<String> fields = List.of(line.split(" ", -1));
+            Piece piece = Piece.parse(fields.get(0));
+            if (!existing.containsKey(piece.file()) && !damage.isChanged(piece)) {
+                throw new Violation("a piece of a backup is missing", piece + " of the new backup " + backup.id());
+            }
+            Written stored = written.get(piece);
+            byte[] content = raw(piece, NodeKeys.recipientsOf(backup));
+            List<String> expected = List.of(
+                    String.valueOf(stored.object().bytes()),
+                    Sha256.of(stored.content()).hex(),
+                    String.valueOf(content.length));
+            if (!fields.subList(1, 4).equals(expected)) {
+                throw new Violation("a list is wrong about a piece", line + " (expected: " + expected + ")");
+            }
+            requireMember(piece.series(), backup.id());
+            pieces.add(piece);
+            tar.writeBytes(content);
+        }
+        damage.addList(list, pieces);
+        return tar.toByteArray();
+    }
+
+    private byte[] raw(Piece piece, List<KeyPair> recipients) {
+        encryption.requireRecipients(piece.toString(), recipients);
+        return raw.computeIfAbsent(
+                piece,
+                any -> StandardTools.decompress(
+                        piece, StandardTools.decrypt(piece, written.get(piece).content(), recipients)));
+    }
+
+    /** Takes note of the backups that exist now. */
+    void setBackups(List<Manifest> backups) {
+        needed.clear();
+        backups.forEach(backup -> damage.piecesOf(backup)
+                .forEach(piece ->
+                        needed.computeIfAbsent(piece, any -> new TreeSet<>()).add(backup.id())));
+    }
+
+    /** Throws what an operation has found. */
+    void requireRightOperations() {
+        if (violation.isPresent()) {
+            throw violation.get();
+        }
+    }
+
+    /** Checks that no piece was removed that an existing backup has. */
+    void requireNeeded() {
+        for (Piece piece : removed) {
+            if (needed.containsKey(piece)) {
+                throw new Violation("a piece of a backup is missing", piece + " of " + needed.get(piece));
+            }
+        }
+        removed.clear();
+    }
+
+    /**
+     * Checks that only pieces of runs remain that a backup names.
+     *
+     * @param freed the backups whose manifests have lost their names, which stops the sweeps of their series
+     */
+    void requireNoLeftovers(Set<BackupId> freed) throws IOException {
+        Set<String> runs = needed.keySet().stream().map(Piece::run).collect(Collectors.toSet());
+        Set<ObjectName> names = new HashSet<>(store.unfinished());
+        Set<ObjectName> unfinished = Set.copyOf(names);
+        store.forEach(object -> names.add(object.name()));
+        for (ObjectName name : new TreeSet<>(names)) {
+            Optional<Piece> piece = Piece.of(name)
+                    .filter(found -> unfinished.contains(name) || !runs.contains(found.run()))
+                    .filter(found -> freed.stream()
+                            .noneMatch(
+                                    id -> memberFiles.contains(Piece.DIRECTORY + found.series() + Piece.MEMBER + id)));
+            if (piece.isPresent()) {
+                throw new Violation(
+                        unfinished.contains(name) ? "an unfinished piece is left over" : "a piece is left over", name);
+            }
+        }
+    }
+}
