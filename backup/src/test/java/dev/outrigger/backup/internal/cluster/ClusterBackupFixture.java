@@ -36,6 +36,8 @@ import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Path;
+import dev.outrigger.backup.internal.names.RuleName;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -69,12 +71,15 @@ final class ClusterBackupFixture {
     final RecordingControl control = new RecordingControl();
     private final AtomicInteger openSnapshots = new AtomicInteger();
 
+/** The backup is incremental if it has a rule. */
+Optional<RuleName> rule = Optional.empty();
+
     /** Returns the context of a member. */
     BackupContext context(NodeAddress member) {
         return context(member, new Source(member, leaders), 1);
     }
 
-    private static BackupContext context(NodeAddress member, BackupSource source, int parallelShards) {
+    private BackupContext context(NodeAddress member, BackupSource source, int parallelShards) {
         return new BackupContext(
                 member.value(),
                 new WriterName(member.value()),
@@ -87,7 +92,7 @@ final class ClusterBackupFixture {
                 InstantSource.system(),
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
-                PieceSettings.NONE);
+                new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")));
     }
 
     /** Returns the context of a member that still assumes that it leads the requested shards. */
@@ -97,13 +102,16 @@ final class ClusterBackupFixture {
     }
 
     static BackupRequest request() {
+return request(Optional.empty());
+}
+
+private static BackupRequest request(Optional<RuleName> rule) {
         return new BackupRequest(
                 ID,
                 TestRepository.MEMORY,
                 List.of(),
                 "token-of-b1",
-                Instant.parse("2026-11-01T02:03:04.567Z"),
-                Optional.empty());
+                Instant.parse("2026-11-01T02:03:04.567Z"), rule);
     }
 
     /** Starts the first member as the coordinator, in a process of its own. */
@@ -133,8 +141,7 @@ final class ClusterBackupFixture {
     BackupAttempt coordinator(ObjectStore store, int parallelShards) {
         return new BackupAttempt(
                 context(N1, new Source(N1, leaders), parallelShards),
-                ClusterTableBackup.writer(members),
-                request(),
+                ClusterTableBackup.writer(members), request(rule),
                 repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",

@@ -28,6 +28,10 @@ import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.RunId;
+import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.store.StoreException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -143,6 +147,34 @@ class ClusterTableBackupTest {
                     .filteredOn(step -> step.startsWith("CREATE shard"))
                     .hasSize(4);
         }
+    }
+
+    @Test
+    void aMemberWritesAFinishedShardAgainIfItHasLostAPiece() throws Exception {
+        ClusterBackupFixture fixture = new ClusterBackupFixture();
+        fixture.rule = Optional.of(new RuleName("default"));
+        MemoryStore failing = fixture.sharedStore.newClient();
+        failing.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) throws IOException {
+                fixture.members.runStepHook();
+                if (operation == MemoryStore.Operation.PUT_IF_ABSENT && name.equals("lower-b1-metadata.json")) {
+                    throw StoreException.of("the store", new IOException("no answer"));
+                }
+            }
+        });
+        assertThatThrownBy(fixture.coordinator(failing, 1)::run).isInstanceOf(StoreException.class);
+        List<ObjectName> written = new ArrayList<>();
+        fixture.sharedStore.pieces().forEach(object -> PieceName.parse(object.name()).ifPresent(piece -> written.add(piece.file())));
+        assertThat(written).hasSize(2);
+        fixture.sharedStore.pieces().delete(written.get(0));
+
+        fixture.coordinator(FaultInjector.none()).run();
+
+        assertThat(fixture.backup.manifest().orElseThrow().runs().map(RunId::value))
+                .hasSize(4)
+                .noneMatch(run -> written.get(0).value().contains(run))
+                .anyMatch(run -> written.get(1).value().contains(run));
     }
 
     @Test

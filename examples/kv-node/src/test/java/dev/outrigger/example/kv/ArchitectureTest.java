@@ -84,8 +84,8 @@ class ArchitectureTest {
                 backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule \
                 backup.internal.series backup.internal.verify
             backup.internal.node: backup backup.internal.cluster
-            backup.internal.pieces: backup.internal.create backup.internal.repository backup.internal.retention backup.internal.series \
-                backup.internal.verify
+            backup.internal.pieces: backup.internal.cluster backup.internal.create backup.internal.repository backup.internal.retention \
+                backup.internal.series backup.internal.verify
             backup.internal.replacement: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node
             backup.internal.repository: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
                 backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
