@@ -56,7 +56,7 @@ final class JobContexts {
                         settings.stateDirectory.resolve(JobStores.PARTS)));
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
-        metrics.readLocks(queue.tasks(BackupTask.TYPE), BackupTask::locationOf);
+        metrics.readResults(queue.tasks(BackupTask.TYPE), BackupTask::locationOf);
         LegacyDamage legacyDamage = new LegacyDamage(backup);
         legacyDamage.readHistory(queue);
         Repositories repositories = new Repositories(

@@ -4,7 +4,7 @@ import { ADMIN, send } from './api.js';
 import { identity, isNamedByNote, isOwn, may, path, properties, size, some } from './catalog.js';
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
-import { follow, withDuration } from './job.js';
+import { follow, resultOf, withDuration } from './job.js';
 import { isLocked, lock } from './keys.js';
 import { restore } from './restore.js';
 import { bytes } from './text.js';
@@ -56,10 +56,27 @@ const verify = (backup, state) => ask('Verify', backup, state,
 function remove(backup, state) {
     const tables = backup.tables.length > 0 ? `: ${some(backup.tables, 5)}` : '';
     const warning = isNamedByNote(backup, state.backups) ? ' The note names this backup as one to restore.' : '';
+    const what = backup.series ? 'the backup' : size(backup);
     const effects = isLocked(backup)
-        ? `This deletes ${size(backup)} for all nodes${tables}. The bucket keeps its files as older versions, ${lock(backup)}.`
-        : `This deletes ${size(backup)} for ever${tables}.`;
-    ask('Delete', backup, state, withDuration(effects + warning, 'gc'), () => send('DELETE', path(backup)));
+        ? `This deletes ${what} for all nodes${tables}. The bucket keeps its files as older versions, ${lock(backup)}.`
+        : `This deletes ${what} for ever${tables}.`;
+    ask('Delete', backup, state, freed(backup).then(space => withDuration(effects + space + warning, 'gc')), () => send('DELETE', path(backup)));
+}
+
+/**
+ * Says what the deletion of an incremental backup frees. That depends on the other backups of its series, so only a dry run tells.
+ *
+ * @type {(backup: Backup) => Promise<string>}
+ */
+async function freed(backup) {
+    if (!backup.series) {
+        return '';
+    }
+    const result = await resultOf(await send('DELETE', `${path(backup)}&dry_run=true`));
+    const amount = (!result && 'How much space this frees is not known.')
+        || (result.noncurrent_bytes == null && `It has ${size(backup)}, and this frees ${bytes(result.bytes)}.`)
+        || `It has ${size(backup)}, and this frees ${bytes(result.noncurrent_bytes)} when the bucket removes its older versions.`;
+    return ` ${amount} Data that other backups of its series need stays.`;
 }
 
 /** @param {import('./catalog.js').Catalog} catalog */

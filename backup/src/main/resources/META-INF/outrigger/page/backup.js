@@ -11,13 +11,14 @@ import { ago, bytes, count, dateTime } from './text.js';
 /** @typedef {import('./catalog.js').Backup} Backup */
 /** @typedef {import('./catalog.js').Reference} Reference */
 /** @typedef {import('./catalog.js').State} State */
-/** @typedef {{ name: string, status: string, error: string | null, metadata: { bytes: number } | null, shards: { bytes: number, raw_bytes: number }[] }} Table */
+/** @typedef {{ bytes: number, raw_bytes: number, piece_bytes?: number, added_bytes?: number }} Shard */
+/** @typedef {{ name: string, status: string, error: string | null, metadata: { bytes: number } | null, shards: Shard[] }} Table */
 
 /**
  * The answer of GET /backups/{id}.
  *
  * @typedef {object} Details
- * @property {{ timestamp: string, writer?: string, rule?: string | null, status: string, recipients?: string[], tables: Table[] }} manifest
+ * @property {{ timestamp: string, writer?: string, rule?: string | null, status: string, recipients?: string[], series?: string, tables: Table[] }} manifest
  * @property {{ verified_at: string, status: string, depth?: string, findings: { file: string, state: string }[] } | null} verification
  * @property {string | null} retention
  * @property {{ node: string, since: string }[]} restores
@@ -60,7 +61,7 @@ export function render(state, backup_id, location) {
             h('caption', {}, 'Damaged files'),
             h('tbody', {}, details.verification.findings.slice(0, SHOWN).map(({ file, state }) =>
                 h('tr', {}, h('td', {}, file), h('td', { class: 'fit' }, state))))),
-        details && tables(details.manifest.tables, path(reference)),
+        details && tables(details.manifest, path(reference)),
         mark && note(state),
     ];
 }
@@ -68,8 +69,14 @@ export function render(state, backup_id, location) {
 /** @type {(numbers: number[]) => number} */
 const sum = numbers => numbers.reduce((all, number) => all + number, 0);
 
+/** @type {(table: Table, pieces: 'piece_bytes' | 'added_bytes') => number} */
+const withPieces = ({ shards, metadata }, pieces) => sum(shards.map(shard => shard.bytes + (shard[pieces] ?? 0))) + (metadata?.bytes ?? 0);
+
 /** @type {(table: Table) => number} */
-const storedBytes = ({ shards, metadata }) => sum(shards.map(shard => shard.bytes)) + (metadata?.bytes ?? 0);
+const storedBytes = table => withPieces(table, 'piece_bytes');
+
+/** @type {(table: Table) => number} */
+const addedBytes = table => withPieces(table, 'added_bytes');
 
 /**
  * Describes a backup that is not among those of the list.
@@ -82,6 +89,8 @@ const fromManifest = (reference, { manifest, verification }) => ({
     writer: manifest.writer ?? null,
     tables: manifest.tables.filter(table => table.status === 'completed').map(table => table.name),
     size_bytes: sum(manifest.tables.map(storedBytes)),
+    added_bytes: sum(manifest.tables.map(addedBytes)),
+    series: manifest.series,
     status: verification?.status === 'damaged' ? 'damaged' : manifest.status,
     verified_at: verification?.verified_at,
     encrypted: Boolean(manifest.recipients?.length),
@@ -94,6 +103,8 @@ function conditions(backup, isListed, details) {
     const isStored = details?.verification ? details.verification.depth === 'stored' : isOnlyChecked(backup);
     return {
         Size: backup.size_bytes != null && bytes(backup.size_bytes),
+        Added: backup.series && bytes(backup.added_bytes),
+        Series: backup.series && `${backup.series}, whose backups share data`,
         State: condition(backup),
         Verified: backup.verified_at ? dateTime(backup.verified_at) + (isStored ? `, without the key. ${NOT_DECRYPTED}` : '') : 'never',
         Proven: proven ? `${dateTime(proven)}, by a restore` : isListed && 'never', // Only the list tells.
@@ -104,8 +115,8 @@ function conditions(backup, isListed, details) {
     };
 }
 
-/** @type {(all: Table[], key: string) => unknown[]} */
-function tables(all, key) {
+/** @type {(manifest: Details['manifest'], key: string) => unknown[]} */
+function tables({ tables: all, series }, key) {
     const failedFirst = [...all.filter(table => table.error), ...all.filter(table => !table.error)];
     const shown = expanded === key ? failedFirst : failedFirst.slice(0, SHOWN);
     const expand = () => {
@@ -121,8 +132,11 @@ function tables(all, key) {
                     h('th', { scope: 'row' }, table.name),
                     table.error
                         ? h('td', { colspan: 3 }, h('p', { class: 'word bad' }, `failed: ${table.error}`))
-                        : [table.shards.length.toLocaleString('en'), bytes(storedBytes(table)), bytes(sum(table.shards.map(shard => shard.raw_bytes)))]
-                            .map(text => h('td', { class: 'fit' }, text)))))),
+                        : [
+                                table.shards.length.toLocaleString('en'),
+                                [bytes(storedBytes(table)), series && [h('br', {}), h('small', {}, `${bytes(addedBytes(table))} added`)]],
+                                bytes(sum(table.shards.map(shard => shard.raw_bytes))),
+                            ].map(text => h('td', { class: 'fit' }, text)))))),
         shown.length < all.length && h('p', { class: 'note' }, h('button', { class: 'link', onclick: expand }, 'Show all tables')),
     ];
 }

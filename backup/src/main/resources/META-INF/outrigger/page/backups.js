@@ -3,7 +3,7 @@
 import { actions, create } from './actions.js';
 import { ADMIN, readAgain } from './api.js';
 import * as backup from './backup.js';
-import { advice, condition, isAfterLoss, link, may, provenAt, writer } from './catalog.js';
+import { added, advice, condition, isAfterLoss, link, may, provenAt, writer } from './catalog.js';
 import { h } from './dom.js';
 import * as job from './job.js';
 import { encryption, isOnlyChecked, lock, missingKey } from './keys.js';
@@ -80,7 +80,8 @@ function row(backup, state) {
         h('td', { class: 'fit', 'data-label': 'made' },
             backup.timestamp ? h('time', { datetime: backup.timestamp, title: dateTime(backup.timestamp) }, ago(backup.timestamp)) : '–'),
         h('td', { class: 'tables', 'data-label': 'tables' }, tableNames(backup)),
-        h('td', { class: 'fit', 'data-label': 'size' }, backup.size_bytes == null ? '–' : bytes(backup.size_bytes)),
+        h('td', { class: 'fit', 'data-label': 'size' }, backup.size_bytes == null ? '–' : bytes(backup.size_bytes),
+            backup.series && h('small', {}, added(backup))),
         h('td', { class: 'fit' }, condition(backup),
             backup.verified_at && backup.status !== 'damaged' && [
                 h('small', {}, `${isOnlyChecked(backup) ? 'hashes checked' : 'verified'} ${ago(backup.verified_at)}`),

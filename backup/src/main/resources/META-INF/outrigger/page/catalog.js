@@ -17,7 +17,9 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @property {string | null} timestamp
  * @property {string | null} writer
  * @property {string[]} tables
- * @property {number | null} size_bytes
+ * @property {number | null} size_bytes what a restore downloads
+ * @property {number | null} [added_bytes]
+ * @property {string | null} [series] only an incremental backup has one
  * @property {string} status
  * @property {string | null} [verified_at]
  * @property {string} [depth]
@@ -137,6 +139,20 @@ export function condition({ status }) {
 
 /** @type {(backup: { size_bytes?: number | null }) => string} */
 export const size = backup => (backup.size_bytes == null ? 'an unknown number of bytes' : bytes(backup.size_bytes));
+
+/**
+ * Returns "5 MB added" for an incremental backup, and an empty text for a whole one.
+ *
+ * @type {(backup: Backup) => string}
+ */
+export const added = ({ series, added_bytes }) => (series ? `${bytes(added_bytes)} added` : '');
+
+/**
+ * Returns "500 MB", or "500 MB (5 MB added)".
+ *
+ * @type {(backup: Backup) => string}
+ */
+export const sizes = backup => size(backup) + (backup.series ? ` (${added(backup)})` : '');
 
 /** @type {(backup: Backup) => string} */
 export const made = ({ timestamp }) => (timestamp ? `${dateTime(timestamp)} (${ago(timestamp)})` : 'not known');

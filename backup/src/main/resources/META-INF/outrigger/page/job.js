@@ -1,7 +1,7 @@
 // The jobs as lists, and one job: how far it is, how long it still takes, and how it ended. Its id is in the address of the view.
 
 import { ADMIN, get, send } from './api.js';
-import { link, properties } from './catalog.js';
+import { link, properties, sizes } from './catalog.js';
 import { h } from './dom.js';
 import { NOT_DECRYPTED } from './keys.js';
 import { ago, bytes, count, dateTime, duration } from './text.js';
@@ -25,7 +25,7 @@ import { ago, bytes, count, dateTime, duration } from './text.js';
  * @property {string} created_at
  * @property {string | null} finished_at
  * @property {Progress} progress
- * @property {{ backup_id?: string, location?: string, status?: string, proven_by?: string, depth?: string, tables?: any[] } | null} result
+ * @property {{ backup_id?: string, location?: string, status?: string, proven_by?: string, depth?: string, series?: string, tables?: any[] } | null} result
  * @property {string} [backup_id]
  * @property {string} [location]
  * @property {boolean} [dry_run]
@@ -54,6 +54,9 @@ const NAMES = {
     'prove-shards': 'Prove shards',
 };
 
+const FIRST_PAUSE_MILLIS = 100;
+const LAST_PAUSE_MILLIS = 3200;
+
 export const lists = { jobs: `${ADMIN}jobs?role=main&limit=10`, background: `${ADMIN}jobs?role=background&limit=10` };
 
 /** @type {(state: State, id: string) => { job: string }} */
@@ -66,6 +69,23 @@ export const documents = (state, id) => ({ job: `${ADMIN}jobs/${encodeURICompone
  */
 export function follow(answer) {
     location.hash = `#/job/${answer.job_id}`;
+}
+
+/**
+ * Returns the result of the job that an answer names; null if the job fails, or does not end soon.
+ *
+ * @type {(answer: { job_id: string }) => Promise<any>}
+ */
+export async function resultOf({ job_id: id }) {
+    for (let pause = FIRST_PAUSE_MILLIS; pause <= LAST_PAUSE_MILLIS; pause *= 2) {
+        await new Promise(resolve => setTimeout(resolve, pause));
+        /** @type {Job} */
+        const job = await get(`${ADMIN}jobs/${id}`);
+        if (job.finished_at != null) {
+            return job.result;
+        }
+    }
+    return null;
 }
 
 /** @type {(job: Job) => number} */
@@ -164,6 +184,7 @@ export function render(state) {
             'Part of': job.parent_id && h('a', { href: `#/job/${job.parent_id}` }, 'the whole job'),
             Started: `${dateTime(job.created_at)} (${ago(job.created_at)})`,
             Took: ended && duration(seconds(job)),
+            Size: job.result?.series && sizes(/** @type {import('./catalog.js').Backup} */ (job.result)),
             Error: job.last_error,
             Tables: results(job),
             Parts: job.parts && parts(job),

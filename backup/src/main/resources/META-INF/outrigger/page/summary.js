@@ -1,7 +1,7 @@
 // What the overview says about backups: the note of a node that may replace another one, and the last good and the last proven backup.
 
 import { ADMIN, readAgain, send } from './api.js';
-import { address, isBeforeRestore, isOwn, isSame, link, may, provenAt, size } from './catalog.js';
+import { address, isBeforeRestore, isOwn, isSame, link, may, provenAt, size, sizes } from './catalog.js';
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { isOnlyChecked, missingKey } from './keys.js';
@@ -77,7 +77,7 @@ function lastGood(catalog) {
     if (own) {
         const advice = isBeforeRestore(own, catalog) ? 'It may lack the restored data, so back up again. ' : '';
         const key = own.key_missing ? `This node cannot restore or rehearse it without the private key of ${own.recipients?.join(' or ')}. ` : '';
-        return [made(own, catalog), `${size(own)}${own.encrypted ? ', encrypted' : ''}. ${key}${advice}${schedule}`, address(own)];
+        return [made(own, catalog), `${sizes(own)}${own.encrypted ? ', encrypted' : ''}. ${key}${advice}${schedule}`, address(own)];
     }
     const other = good[0] ? `One of ${good[0].writer ? 'another' : 'an unknown'} writer was made ${ago(good[0].timestamp)}. ` : '';
     return [doubt(catalog) || (other ? 'None of this writer' : 'None'), other + schedule, ALL];

@@ -64,11 +64,12 @@ class CatalogRoutesTest {
     }
 
     private String listed(String id, String time, int sequence) throws Exception {
+        long bytes = node.stored(id).manifest().orElseThrow().sizeBytes();
         return "{\"backup_id\":\"" + id + "\",\"timestamp\":\"2026-11-21T" + time
                 + ":00.000Z\",\"tables\":[\"orders\",\"users\"],\"location\":\"" + TEST_LOCATION
                 + "\",\"kv_node_version\":\"1.0\",\"status\":\"completed\",\"verified_at\":null,\"proven_at\":null,\"proven_by\":null,\"size_bytes\":"
-                + node.stored(id).manifest().orElseThrow().sizeBytes()
-                + ",\"writer\":\"node-1\",\"sequence\":" + sequence
+                + bytes + ",\"added_bytes\":" + bytes
+                + ",\"series\":null,\"writer\":\"node-1\",\"sequence\":" + sequence
                 + ",\"rule\":null,\"retention\":\"stays: no rule applies to it\",\"encrypted\":false,\"recipients\":[],\"key_missing\":false,\"locked_until\":null,\"restores\":[]}";
     }
 
@@ -144,7 +145,7 @@ class CatalogRoutesTest {
                         "200 {\"backups\":[{\"backup_id\":\"b1\",\"timestamp\":null,\"tables\":[],\"location\":\""
                                 + TEST_LOCATION
                                 + "\",\"status\":\"corrupt\",\"verified_at\":null,\"proven_at\":null,\"proven_by\":null,\"size_bytes\":null,"
-                                + "\"writer\":null,\"sequence\":null,\"rule\":null,\"retention\":"
+                                + "\"added_bytes\":null,\"series\":null,\"writer\":null,\"sequence\":null,\"rule\":null,\"retention\":"
                                 + "\"no rule deletes a backup while the manifest of b1 is unreadable\",\"encrypted\":null,\"recipients\":[],\"key_missing\":false,\"locked_until\":null,\"restores\":[]}],\"truncated\":false,\"next\":null}");
     }
 

@@ -2,14 +2,17 @@ package dev.outrigger.backup.internal.catalog;
 
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Increment;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.json.JsonWriter;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +32,8 @@ import java.util.OptionalLong;
  * @param recipients to which the backup is encrypted
  * @param lockedUntil until when the store protects the backup at this location, if it does
  * @param checks when it was last checked; the result is part of the status
- * @param sizeBytes the total size of its files
+ * @param sizeBytes what a restore downloads
+ * @param increment empty for a whole backup
  * @param retention when a rule may delete the backup, for people; empty for backups of other writers
  * @param error why the store has not returned the manifest, which may be intact
  */
@@ -45,6 +49,7 @@ public record BackupEntry(
         Optional<Instant> lockedUntil,
         Checks checks,
         OptionalLong sizeBytes,
+        Optional<Increment> increment,
         Optional<String> retention,
         Optional<String> error) {
 
@@ -75,6 +80,7 @@ public record BackupEntry(
                 lockedUntil,
                 Checks.NONE,
                 OptionalLong.of(manifest.sizeBytes()),
+                Increment.of(manifest),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -92,6 +98,7 @@ public record BackupEntry(
                 Optional.empty(),
                 Checks.NONE,
                 OptionalLong.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 error);
     }
@@ -121,6 +128,7 @@ public record BackupEntry(
                         last(good, Outcome.VERIFIED),
                         last(good, Outcome.VERIFIED_BY_RESTORE)),
                 sizeBytes,
+                increment,
                 retention,
                 error);
     }
@@ -130,6 +138,20 @@ public record BackupEntry(
                 .filter(name -> name.outcome() == outcome)
                 .map(VerificationName::time)
                 .max(Comparator.naturalOrder());
+    }
+
+    public Optional<SeriesId> series() {
+        return increment.map(Increment::series);
+    }
+
+    /** Writes {@code size_bytes, added_bytes, series}. A whole backup has added all its bytes. */
+    public void writeSizes(JsonWriter json) {
+        Long size = sizeBytes.isPresent() ? sizeBytes.getAsLong() : null;
+        increment.ifPresentOrElse(
+                known -> known.write(json),
+                () -> json.anyField("size_bytes", size)
+                        .anyField("added_bytes", size)
+                        .nullField("series"));
     }
 
     public Optional<Instant> verifiedAt() {
@@ -153,6 +175,7 @@ public record BackupEntry(
                 lockedUntil,
                 checks,
                 sizeBytes,
+                increment,
                 retention,
                 error);
     }
@@ -170,6 +193,7 @@ public record BackupEntry(
                 lockedUntil,
                 checks,
                 sizeBytes,
+                increment,
                 description,
                 error);
     }

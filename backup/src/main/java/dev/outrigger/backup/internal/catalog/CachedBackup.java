@@ -19,6 +19,7 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
     private static final int ENTRY_BYTES = 700;
 
     private static final int RECIPIENT_BYTES = 110;
+    private static final int INCREMENT_BYTES = 120;
 
     static CachedBackup of(BackupEntry entry, Optional<? extends Collection<TableName>> damagedTables) {
         return new CachedBackup(
@@ -52,6 +53,7 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
     int bytes() {
         return ENTRY_BYTES
                 + RECIPIENT_BYTES * entry.recipients().keys().size()
+                + (entry.increment().isPresent() ? INCREMENT_BYTES : 0)
                 + entry.product().map(product -> product.version().length()).orElse(0)
                 + damagedTables.orElse("").length();
     }

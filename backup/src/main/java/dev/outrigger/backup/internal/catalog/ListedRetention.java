@@ -148,7 +148,7 @@ final class ListedRetention implements CatalogScan.Observer {
                 id,
                 new Summary(
                         backup.entry().origin(),
-                        Optional.empty(),
+                        backup.entry().series(),
                         backup.entry().sizeBytes().orElse(0),
                         unpacked.computeIfAbsent(backup.tables(), packed -> unpack(packed, shown)),
                         backup.damagedTables().map(packed -> Set.copyOf(unpack(packed, shown))))));

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Increment;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -128,7 +129,8 @@ public final class BackupAttempt {
             } while (series.isDamaged());
             if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
                 abort();
-                return new BackupOutcome(request.id(), tables, snapshots.warnings(), Optional.empty());
+                return new BackupOutcome(
+                        request.id(), tables, snapshots.warnings(), Optional.empty(), Optional.empty());
             }
             Optional<Instant> lockedUntil = series.requirePieces(
                     tables, snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards()));
@@ -137,7 +139,8 @@ public final class BackupAttempt {
             Manifest decided = commit(manifest);
             BackupOutcome outcome = outcome(decided);
             return decided.equals(manifest)
-                    ? new BackupOutcome(request.id(), tables, snapshots.warnings(), outcome.lockedUntil())
+                    ? new BackupOutcome(
+                            request.id(), tables, snapshots.warnings(), outcome.lockedUntil(), outcome.increment())
                     : outcome;
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.CANCELED) {
@@ -211,7 +214,8 @@ public final class BackupAttempt {
                     request.id(),
                     inRequestedOrder(decided.tables()),
                     snapshots.warnings(),
-                    repository.lockedUntil(decided));
+                    repository.lockedUntil(decided),
+                    Increment.of(decided));
         }
         throw conflict("it is " + describe(decided));
     }

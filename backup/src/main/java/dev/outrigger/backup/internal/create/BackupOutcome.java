@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.context.JobOutcome;
+import dev.outrigger.backup.internal.manifest.Increment;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -16,9 +17,14 @@ import java.util.stream.Stream;
  * @param tables in the requested order
  * @param warnings what was left out, or would prevent a restore; for people
  * @param lockedUntil until when the store protects the backup, if it does
+ * @param increment empty for a whole backup
  */
 public record BackupOutcome(
-        BackupId id, List<ManifestTable> tables, List<String> warnings, Optional<Instant> lockedUntil) {
+        BackupId id,
+        List<ManifestTable> tables,
+        List<String> warnings,
+        Optional<Instant> lockedUntil,
+        Optional<Increment> increment) {
 
     /** Says why there is no backup, if the status is {@code failed}. */
     public String failure() {
@@ -37,6 +43,6 @@ public record BackupOutcome(
 
     public BackupOutcome withWarning(String warning) {
         return new BackupOutcome(
-                id, tables, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), lockedUntil);
+                id, tables, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), lockedUntil, increment);
     }
 }

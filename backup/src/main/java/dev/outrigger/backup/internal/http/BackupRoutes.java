@@ -47,6 +47,9 @@ public final class BackupRoutes {
             .field("status", JsonSchema.enumOf("completed", "partial", "failed", "running"))
             .optional("omitted", JsonSchema.integer(1, Integer.MAX_VALUE))
             .optional("error", JsonSchema.string())
+            .optional("size_bytes", JsonSchema.integer())
+            .optional("added_bytes", JsonSchema.integer())
+            .optional("series", JsonSchema.string())
             .optional("locked_until", JsonSchema.time())
             .optional("warnings", JsonSchema.listOf(JsonSchema.string()))
             .named("BackupOutcome");

@@ -74,7 +74,7 @@ final class CatalogJson {
             json.field("depth", VerificationResult.STORED);
         }
         writeProof(json, entry);
-        entry.sizeBytes().ifPresentOrElse(size -> json.field("size_bytes", size), () -> json.nullField("size_bytes"));
+        entry.writeSizes(json);
         entry.origin()
                 .ifPresentOrElse(
                         origin -> origin.write(json),

@@ -104,7 +104,9 @@ public final class CatalogRoutes {
             .responses(
                     200,
                     "The backups, newest first. Each has the version of the product in <product>_version, and in locked_until"
-                            + " the time until which Object Lock protects it, or null.",
+                            + " the time until which Object Lock protects it, or null. size_bytes is what a restore"
+                            + " downloads, added_bytes the part of it that this backup has written, and series names the"
+                            + " incremental backups that share pieces; it is null for a whole backup.",
                     Response.JSON,
                     JsonSchema.object()
                             .field("backups", JsonSchema.listOf(JsonSchema.any()))
@@ -151,7 +153,10 @@ public final class CatalogRoutes {
             .requiredQuery("location", JsonSchema.string(), "The location of the backup.")
             .query("unfinished", FLAG, "Removes an incomplete backup of a node that has died.")
             .query("last", FLAG, "Deletes the backup even if it has the last good copy of a table.")
-            .query("dry_run", FLAG, "Deletes nothing, and only counts the files." + ALSO_IN_BODY)
+            .query(
+                    "dry_run",
+                    FLAG,
+                    "Deletes nothing, and only counts the files and bytes that would be removed." + ALSO_IN_BODY)
             .responses(202, "The backup is deleted, and a job removes its files.", Response.JSON, JOB)
             .error(404, BackupRoutes.NO_BACKUP)
             .error(409, "The backup has the last good copy of a table, a restore uses it, or this node is writing it.");

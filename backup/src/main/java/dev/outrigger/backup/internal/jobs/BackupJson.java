@@ -38,6 +38,7 @@ public final class BackupJson {
                 outcome.status(),
                 outcome.tables().isEmpty() ? Optional.of(outcome.failure()) : Optional.empty(),
                 json -> {
+                    outcome.increment().ifPresent(increment -> increment.write(json));
                     outcome.lockedUntil().ifPresent(until -> json.field("locked_until", until));
                     if (!outcome.warnings().isEmpty()) {
                         json.strings("warnings", first(outcome.warnings()));

@@ -63,8 +63,12 @@ public final class BackupTask extends JobAttempt {
             throw failed(SavedOutcome.ended(document), outcome.failure());
         }
         services.metrics().backup().recordEnd(outcome.outcome(), request.requestedAt());
-        services.metrics().recordLock(request.location(), outcome.status(), outcome.lockedUntil());
-        JobServices.followUp(request.location(), maintenance::submitAfterBackup);
+        services.metrics()
+                .recordResult(request.location(), outcome.status(), outcome.lockedUntil(), outcome.increment());
+        JobServices.followUp(
+                request.location(),
+                location -> maintenance.submitAfterBackup(
+                        location, outcome.increment().isPresent()));
         return new TaskResult(Optional.of(document));
     }
 

@@ -65,6 +65,7 @@ public final class GcTask extends MaintenanceTask {
                 && services.nanoTime().getAsLong() - lastCollection < INTERVAL.toNanos()) {
             summary.recordBackups(context.writer(), expiration.remaining());
             collected = new BackupDeletion(context, repository).finish(expired, expiration.newestSeries(), control);
+            summary.recordPieces(collected.pieceBytes());
             maintenance.lastCollections.put(request.location(), lastCollection);
         } else {
             collected = collect(expired, repository);
@@ -84,6 +85,7 @@ public final class GcTask extends MaintenanceTask {
         summary.recordCollection(collection.totals(), collected.orphans());
         if (!request.dryRun()) {
             services.metrics().recordAbortedUploads(collected.abortedUploads());
+            summary.recordAllPieces(collected.pieceBytes());
             maintenance.lastCollections.put(request.location(), begin);
         }
         return collected;
@@ -94,6 +96,7 @@ public final class GcTask extends MaintenanceTask {
         GcResult removed = request.dryRun() ? deletion.dryRun(id, control) : deletion.finish(id, control);
         if (!request.dryRun()) {
             summary.recordDeleted(id);
+            summary.recordPieces(removed.pieceBytes());
         }
         return TaskResult.of(json -> write(json, removed, repository.caveats()));
     }

@@ -226,9 +226,9 @@ public final class MaintenanceService {
         submitOnce(new All(location, false).encode());
     }
 
-    /** Submits a job that applies the retention rule of a location after a backup, if there is one and no such job is pending. */
-    void submitAfterBackup(Location location) {
-        if (services.policies().retention(location).isPresent()) {
+    /** Submits a job that applies the retention rule of a location and sweeps the backup's series, if there is either and none is pending. */
+    void submitAfterBackup(Location location, boolean isIncremental) {
+        if (isIncremental || services.policies().retention(location).isPresent()) {
             submitOnce(new AfterBackup(location).encode());
         }
     }

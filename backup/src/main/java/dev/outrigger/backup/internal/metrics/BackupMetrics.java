@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.metrics;
 
 import dev.outrigger.backup.internal.context.JobOutcome;
+import dev.outrigger.backup.internal.manifest.Increment;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.repository.FileState;
 import dev.outrigger.backup.internal.retention.BackupTotals.Group;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -38,6 +40,9 @@ public final class BackupMetrics {
 
     private final LongAdder failedRehearsals = new LongAdder();
     private final Map<Location, LocationSummary> locations = new ConcurrentHashMap<>();
+
+    /** By location. Only that of a policy has incremental backups, so there are few. */
+    private final Map<String, Increment> lastIncrements = new ConcurrentSkipListMap<>();
 
     /** Of the last completed backup in a bucket. */
     private volatile Optional<Instant> lockedUntil = Optional.empty();
@@ -69,21 +74,27 @@ public final class BackupMetrics {
         restore.readHistory(restores);
     }
 
-    /** Records until when a backup is locked. A directory cannot lock, so a backup there hides nothing that is known of a bucket. */
-    public void recordLock(Location location, String status, Optional<Instant> until) {
-        if (location instanceof S3Location && status.equals(JobOutcome.COMPLETED.label())) {
+    /** Records until when a backup is locked, and what it has added. Only completed backups count. */
+    public void recordResult(Location location, String status, Optional<Instant> until, Optional<Increment> increment) {
+        if (!status.equals(JobOutcome.COMPLETED.label())) {
+            return;
+        }
+        increment.ifPresent(last -> lastIncrements.put(location.toString(), last));
+        // A directory cannot lock, so a backup there hides nothing that is known of a bucket.
+        if (location instanceof S3Location) {
             lockedUntil = until;
         }
     }
 
     /** Does the same for the backups of earlier processes. */
-    public void readLocks(Stream<Task> backups, Function<Task, Optional<Location>> locationOf) {
+    public void readResults(Stream<Task> backups, Function<Task, Optional<Location>> locationOf) {
         backup.readResults(
                 backups,
-                (job, result) -> recordLock(
+                (job, result) -> recordResult(
                         locationOf.apply(job).orElseThrow(),
                         result.string("status"),
-                        result.optionalString("locked_until").map(Instant::parse)));
+                        result.optionalString("locked_until").map(Instant::parse),
+                        Increment.read(result)));
     }
 
     public void recordAbortedUploads(long uploads) {
@@ -174,11 +185,37 @@ public final class BackupMetrics {
         families.add(MetricFamily.ofEach(
                 MetricType.GAUGE,
                 prefix + "_backup_stored_bytes",
-                "Size of the backups at the locations of this node, as of its last retention or garbage collection job.",
+                "Size of the backups at the locations of this node without their pieces, as of its last retention or garbage collection job.",
                 this::groupTotals,
                 BackupMetrics::labels,
                 group -> group.getValue().bytes()));
+        families.add(MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_piece_bytes",
+                "Size of the pieces of incremental backups at the locations of this node, as it has last counted them.",
+                () -> summaries().flatMap(summary -> summary.pieceBytes().stream()).reduce(Long::sum).stream()
+                        .toList(),
+                bytes -> Labels.none(),
+                bytes -> bytes));
+        families.add(ofLastIncrements(
+                prefix + "_backup_last_incremental_added_bytes",
+                "Bytes that the last completed incremental backup at a location has written.",
+                Increment::addedBytes));
+        families.add(ofLastIncrements(
+                prefix + "_backup_last_incremental_size_bytes",
+                "Bytes that a restore of the last completed incremental backup at a location downloads.",
+                Increment::sizeBytes));
         return MetricsSource.of("backup", families);
+    }
+
+    private MetricFamily ofLastIncrements(String name, String help, ToLongFunction<Increment> bytes) {
+        return MetricFamily.ofEach(
+                MetricType.GAUGE,
+                name,
+                help,
+                () -> List.copyOf(lastIncrements.entrySet()),
+                last -> Labels.of("location", last.getKey()),
+                last -> bytes.applyAsLong(last.getValue()));
     }
 
     private List<MetricFamily> rehearsalFamilies(String prefix) {

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.metrics;
 
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.repository.VerificationResult;
@@ -26,6 +27,10 @@ public final class LocationSummary {
     /** The backups of this node's writer as of the last job, all others as of the last garbage collection. */
     private Map<Group, Total> totals = Map.of(); // guarded by this
 
+    /** As of the last sweep of each series that has pieces. */
+    private final Map<SeriesId, Long> pieceBytes = new HashMap<>(); // guarded by this
+
+    private boolean knowsAllSeries; // guarded by this
     private Optional<ReadRate> readRate = Optional.empty(); // guarded by this
     private volatile Optional<CompletedRehearsal> rehearsal = Optional.empty();
     private volatile Duration longestRestore = Duration.ZERO;
@@ -81,6 +86,19 @@ public final class LocationSummary {
         totals = own.get();
     }
 
+    /** Records what sweeps have left of some series, and keeps what is known of others. */
+    public synchronized void recordPieces(Map<SeriesId, Long> left) {
+        pieceBytes.putAll(left);
+        pieceBytes.values().removeIf(bytes -> bytes == 0);
+    }
+
+    /** Does the same for all series, and so forgets those that other nodes have removed. */
+    public synchronized void recordAllPieces(Map<SeriesId, Long> left) {
+        knowsAllSeries = true;
+        pieceBytes.clear();
+        recordPieces(left);
+    }
+
     /** Records for how long the oldest restore has used a backup. */
     public void recordLongestRestore(Duration age) {
         longestRestore = age;
@@ -114,6 +132,11 @@ public final class LocationSummary {
 
     synchronized Map<Group, Total> totals() {
         return totals;
+    }
+
+    /** Returns empty until a garbage collection has counted all series. */
+    synchronized Optional<Long> pieceBytes() {
+        return knowsAllSeries ? Optional.of(pieceBytes.values().stream().reduce(0L, Long::sum)) : Optional.empty();
     }
 
     Optional<CompletedRehearsal> rehearsal() {

@@ -100,6 +100,7 @@ class BackupCatalogTest {
                         BackupEntry.Checks.NONE,
                         OptionalLong.of(bytes),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 

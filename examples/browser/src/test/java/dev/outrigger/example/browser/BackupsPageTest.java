@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.Backups;
+import dev.outrigger.backup.BackupsBuilder;
 import dev.outrigger.backup.directory.DirectoryTables;
+import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,6 +58,8 @@ class BackupsPageTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static Browser browser;
+
+    private List<BackupPolicy> policies = List.of();
 
     @TempDir
     Path directory;
@@ -94,15 +99,15 @@ class BackupsPageTest {
         tables = DirectoryTables.builder(Files.createDirectories(directory.resolve("data")), table -> {}, table -> {})
                 .fingerprint(table -> Files.readString(table.resolve("file")))
                 .open();
-        Backups backups = Backups.builder("node-1", "store", "1.0", tables, tables, directory.resolve("state"))
+        BackupsBuilder backups = Backups.builder("node-1", "store", "1.0", tables, tables, directory.resolve("state"))
                 .writer(writer)
                 .root(location("near"))
-                .root(location("far"))
-                .open();
+                .root(location("far"));
+        policies.forEach(backups::policy);
         OpsSidecarBuilder builder = OpsSidecar.builder("node-1")
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
-                .install(backups);
+                .install(backups.open());
         more.accept(builder);
         sidecar = builder.start();
     }
@@ -343,6 +348,45 @@ class BackupsPageTest {
         restore();
         assertThat(file(prefix + 777)).hasContent("old");
         assertThat(file(prefix + 776)).hasContent("new");
+    }
+
+    @Test
+    void anIncrementalBackupShowsWhatItHasAddedAndWhatItsDeletionFrees() throws Exception {
+        byte[] noise = new byte[2_000_000];
+        new Random(1).nextBytes(noise);
+        write("old", "orders");
+        Files.write(file("orders").resolveSibling("log"), noise);
+        policies = List.of(BackupPolicy.at(location("far")).incremental(5));
+        start("node-1");
+        for (String id : List.of("monday", "tuesday")) {
+            send(
+                    "POST",
+                    "/backup",
+                    "{\"backup_id\":\"" + id + "\",\"rule\":\"default\",\"location\":\"" + location("far") + "\"}");
+        }
+        backUp("whole", "far");
+        open("#/backups", row("tuesday"));
+
+        assertThat(browser.text(row("monday"))).containsPattern("2.0 MB\\s2.0 MB added");
+        assertThat(browser.text(row("tuesday"))).containsPattern("2.0 MB\\s[0-9.]+ kB added");
+        assertThat(browser.text(row("whole"))).doesNotContain("added");
+        browser.lookAt("incremental-backups");
+        browser.click("Delete monday");
+        awaitText("#effects", "this frees");
+        assertThat(browser.text("#effects")).containsPattern("It has 2.0 MB, and this frees [0-9.]+ k?B");
+        browser.lookAt("incremental-deletion");
+        browser.type("#confirmed-name", "monday");
+        browser.click("Delete");
+        awaitText("#job", "completed");
+
+        browser.click("All backups");
+        browser.await(() -> browser.canClick("tuesday"));
+        browser.click("tuesday");
+        awaitText("#tables", "orders");
+        assertThat(browser.text("#tables")).containsPattern("2.0 MB\\s[0-9.]+ kB added\\s2.0 MB");
+        browser.lookAt("incremental-backup");
+        browser.click("Delete tuesday");
+        awaitText("#effects", "It has 2.0 MB, and this frees 2.0 MB");
     }
 
     @Test
