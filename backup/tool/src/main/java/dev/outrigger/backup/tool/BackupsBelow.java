@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
@@ -33,6 +34,7 @@ record BackupsBelow(List<Location> locations, boolean complete) {
                 List<Location> children = List.of();
                 switch (searched == 0 ? Content.FEW_FILES : Content.of(store)) {
                     case BACKUPS -> found.add(next);
+                    case PIECES -> {}
                     case MANY_FILES -> complete = false;
                     case FEW_FILES -> children = store.children(MAX_SEARCHED + 1);
                 }
@@ -52,6 +54,8 @@ record BackupsBelow(List<Location> locations, boolean complete) {
 
     private enum Content {
         BACKUPS,
+        /** They belong to the location above. */
+        PIECES,
         FEW_FILES,
         /** Prefixes below them could come after any number of pages. */
         MANY_FILES;
@@ -59,6 +63,9 @@ record BackupsBelow(List<Location> locations, boolean complete) {
         static Content of(ReadOnlyStore store) throws IOException {
             List<RepositoryFile> ours = new ArrayList<>();
             List<StoredObject> page = store.list("", "", PAGE);
+            if (page.stream().anyMatch(object -> PieceName.parse(object.name()).isPresent())) {
+                return PIECES;
+            }
             page.forEach(object -> RepositoryFile.parse(object.name()).ifPresent(ours::add));
             if (page.size() == PAGE) { // The manifests may follow the archives.
                 return ours.isEmpty() ? MANY_FILES : BACKUPS;

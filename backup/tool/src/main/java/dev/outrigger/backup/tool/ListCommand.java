@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import java.io.IOException;
@@ -134,8 +135,18 @@ final class ListCommand extends LocationCommand {
                         .count()
                 > 1;
         List<List<String>> table = new ArrayList<>();
-        table.add(new ArrayList<>(
-                List.of("ID", "TIME", "WRITER", "PRODUCT", "TABLES", "SIZE", "ENCRYPTED TO", "LOCKED UNTIL", "STATE")));
+        table.add(new ArrayList<>(List.of(
+                "ID",
+                "TIME",
+                "WRITER",
+                "PRODUCT",
+                "TABLES",
+                "SIZE",
+                "ADDED",
+                "SERIES",
+                "ENCRYPTED TO",
+                "LOCKED UNTIL",
+                "STATE")));
         for (Row row : rows) {
             BackupEntry backup = row.backup();
             table.add(new ArrayList<>(List.of(
@@ -147,6 +158,10 @@ final class ListCommand extends LocationCommand {
                     backup.sizeBytes().isPresent()
                             ? Wording.size(backup.sizeBytes().getAsLong())
                             : Wording.NONE,
+                    backup.increment()
+                            .map(known -> Wording.size(known.addedBytes()))
+                            .orElse(Wording.NONE),
+                    backup.series().map(SeriesId::value).orElse(Wording.NONE),
                     shortRecipients(backup),
                     backup.lockedUntil().map(Wording::lock).orElse(Wording.NONE),
                     row.state())));
@@ -155,13 +170,20 @@ final class ListCommand extends LocationCommand {
                 .flatMap(row -> row.backup().recipients().keys().stream())
                 .distinct()
                 .toList();
+        boolean anySeries = rows.stream().anyMatch(row -> row.backup().series().isPresent());
         keepColumn(table, "PRODUCT", severalProducts);
+        keepColumn(table, "ADDED", anySeries);
+        keepColumn(table, "SERIES", anySeries);
         keepColumn(table, "ENCRYPTED TO", !recipients.isEmpty());
         keepColumn(
                 table,
                 "LOCKED UNTIL",
                 rows.stream().anyMatch(row -> row.backup().lockedUntil().isPresent()));
         output.table(table);
+        if (anySeries) {
+            output.note(
+                    "The backups of a series share the files in pieces/. A copy of the location needs all of them.");
+        }
         if (!recipients.isEmpty()) {
             output.note("The recipients in full: " + Wording.names(recipients, Wording.MAX_NAMES) + ".");
         }

@@ -64,6 +64,10 @@ final class ShowCommand extends LocationCommand {
                 List.of("Tables", Wording.names(entry.tables(), Integer.MAX_VALUE)),
                 List.of("Size", Wording.size(backup.sizeBytes()) + ", uncompressed " + Wording.size(backup.rawBytes())),
                 List.of("State", Wording.state(entry))));
+        entry.increment().ifPresent(increment -> {
+            rows.add(List.of("Added", Wording.size(increment.addedBytes())));
+            rows.add(List.of("Series", increment.series().value()));
+        });
         entry.lockedUntil().ifPresent(until -> rows.add(List.of("Locked until", Wording.lock(until))));
         backup.recipients().keys().forEach(recipient -> rows.add(List.of("Encrypted to", recipient)));
         output.table(rows);
@@ -89,7 +93,7 @@ final class ShowCommand extends LocationCommand {
                     table,
                     shard.describe(),
                     Long.toString(shard.entries()),
-                    Wording.size(shard.file().bytes()),
+                    Wording.size(shard.sizeBytes()),
                     Wording.size(shard.rawBytes()),
                     shard.node(),
                     shard.file().name().value()));

@@ -90,11 +90,9 @@ final class Wording {
                 .field("writer", writer(backup).orElse(null))
                 .field("product", backup.product().map(Product::name).orElse(null))
                 .strings(
-                        "tables", backup.tables().stream().map(TableName::value).toList())
-                .anyField(
-                        "size_bytes",
-                        backup.sizeBytes().isPresent() ? backup.sizeBytes().getAsLong() : null)
-                .field("status", status)
+                        "tables", backup.tables().stream().map(TableName::value).toList());
+        backup.writeSizes(json);
+        json.field("status", status)
                 .field("encrypted", backup.recipients().encrypt())
                 .strings("recipients", backup.recipients().keys())
                 .field("locked_until", backup.lockedUntil().orElse(null))

@@ -48,10 +48,12 @@ class NoWritesTest extends ToolTestBase {
         assertThat(tree("backups")).containsExactly("b1-cluster-metadata.json");
     }
 
-    @Test
-    void theStoreOfTheToolRefusesEachWrite() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theStoreOfTheToolRefusesEachWrite(boolean inPieces) throws Exception {
         try (ReadOnlyStores stores = new ReadOnlyStores(Optional.empty(), Optional.empty(), Map.of())) {
-            ObjectStore store = stores.open(Location.parse(backups.directory.toString()));
+            ObjectStore location = stores.open(Location.parse(backups.directory.toString()));
+            ObjectStore store = inPieces ? location.pieces() : location;
             ObjectName name = new ObjectName("a");
 
             assertThatThrownBy(() -> store.create(name, 1)).hasMessageContaining("never writes");

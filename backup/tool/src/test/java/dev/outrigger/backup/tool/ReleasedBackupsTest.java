@@ -2,22 +2,16 @@ package dev.outrigger.backup.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Reads what the releases have written, as the README beside the samples describes it. */
 class ReleasedBackupsTest extends ToolTestBase {
-
-    private static final Path RELEASES = ProjectFiles.file("examples/kv-node/src/test/resources/releases");
 
     static List<Path> releases() throws IOException {
         try (Stream<Path> all = Files.list(RELEASES)) {
@@ -67,18 +61,5 @@ class ReleasedBackupsTest extends ToolTestBase {
                         .failed(ExitCode.DAMAGED, "1 of 5 files")
                         .out())
                 .startsWith("corrupt: shard-2-notes-signed.tar.zst (table notes, shard 2): ");
-    }
-
-    private void unpack(Path archive) throws IOException {
-        try (TarArchiveInputStream tar =
-                new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                if (!entry.isDirectory()) {
-                    Path file = entry.resolveIn(home);
-                    Files.createDirectories(file.getParent());
-                    Files.copy(tar, file);
-                }
-            }
-        }
     }
 }

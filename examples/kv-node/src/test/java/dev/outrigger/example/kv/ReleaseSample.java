@@ -19,7 +19,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  * A copy of what a release has stored, as {@code releases/README.md} in the test resources describes it.
  *
  * @param root stands for the root of the file system
- * @param host {@code kv} or {@code notes}
+ * @param host {@code kv}, {@code notes}, or {@code encrypted} for the encrypted series of the latter
  */
 record ReleaseSample(Path root, String host) {
 
@@ -45,6 +45,12 @@ record ReleaseSample(Path root, String host) {
     static ReleaseSample unpackEncrypted(Path root) throws IOException {
         extract(RELEASES.resolve("encrypted.tar.gz"), root);
         return new ReleaseSample(root, "kv");
+    }
+
+    /** Unpacks the incremental backups of the host with plain files, and their keys. */
+    static ReleaseSample unpackIncremental(String host, Path root) throws IOException {
+        extract(RELEASES.resolve("incremental.tar.gz"), root);
+        return new ReleaseSample(root, host);
     }
 
     private static void extract(Path archive, Path root) throws IOException {
