@@ -93,7 +93,8 @@ final class SimulatedNode {
     /** Returns the list of what this member has written for a table of a backup. */
     List<WrittenShard> writtenShards(ShardBackupRequest request) {
         return writtenShards.computeIfAbsent(
-                request.token() + " " + request.table() + " " + request.recipients() + " " + request.series(), any -> new ArrayList<>());
+                request.token() + " " + request.table() + " " + request.recipients() + " " + request.series(),
+                any -> new ArrayList<>());
     }
 
     void begin(String job) {

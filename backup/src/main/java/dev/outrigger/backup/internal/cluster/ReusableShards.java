@@ -79,21 +79,32 @@ public final class ReusableShards {
      *
      * @param now describes the shard in a new snapshot. If its log is shorter, or unknown, the table may have been dropped and created again
      */
-    Optional<WrittenShard> find(ShardDescription now, BackupRepository repository) throws IOException, InterruptedException {
+    Optional<WrittenShard> find(ShardDescription now, BackupRepository repository)
+            throws IOException, InterruptedException {
         Optional<WrittenShard> written =
                 Optional.ofNullable(shards.get(now.id())).filter(shard -> isEarlier(shard.description(), now));
         return written.isPresent()
                         && repository
                                 .stat(written.get().stored().name())
-                                .equals(Optional.of(written.get().stored())) && hasItsPieces(written.get().entry(), repository) ? written : Optional.empty(); }
+                                .equals(Optional.of(written.get().stored()))
+                        && hasItsPieces(written.get().entry(), repository)
+                ? written
+                : Optional.empty();
+    }
 
     /** The coordinator finds a missing piece only before the commit, when it costs the whole backup. */
-    private static boolean hasItsPieces(ManifestShard shard, BackupRepository repository) throws IOException, InterruptedException {
+    private static boolean hasItsPieces(ManifestShard shard, BackupRepository repository)
+            throws IOException, InterruptedException {
         if (shard.pieces().isEmpty()) {
             return true;
         }
         PieceStore pieces = repository.pieces();
-        return pieces.findDamage(shard, piece -> pieces.isUnchanged(piece) ? Optional.empty() : Optional.of(piece.name() + " has changed")).isEmpty();
+        return pieces.findDamage(
+                        shard,
+                        piece -> pieces.isUnchanged(piece)
+                                ? Optional.empty()
+                                : Optional.of(piece.name() + " has changed"))
+                .isEmpty();
     }
 
     private static boolean isEarlier(ShardDescription written, ShardDescription now) {

@@ -20,6 +20,7 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -37,7 +38,6 @@ import dev.outrigger.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
-import dev.outrigger.backup.internal.names.RuleName;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -71,8 +71,8 @@ final class ClusterBackupFixture {
     final RecordingControl control = new RecordingControl();
     private final AtomicInteger openSnapshots = new AtomicInteger();
 
-/** The backup is incremental if it has a rule. */
-Optional<RuleName> rule = Optional.empty();
+    /** The backup is incremental if it has a rule. */
+    Optional<RuleName> rule = Optional.empty();
 
     /** Returns the context of a member. */
     BackupContext context(NodeAddress member) {
@@ -102,16 +102,12 @@ Optional<RuleName> rule = Optional.empty();
     }
 
     static BackupRequest request() {
-return request(Optional.empty());
-}
+        return request(Optional.empty());
+    }
 
-private static BackupRequest request(Optional<RuleName> rule) {
+    private static BackupRequest request(Optional<RuleName> rule) {
         return new BackupRequest(
-                ID,
-                TestRepository.MEMORY,
-                List.of(),
-                "token-of-b1",
-                Instant.parse("2026-11-01T02:03:04.567Z"), rule);
+                ID, TestRepository.MEMORY, List.of(), "token-of-b1", Instant.parse("2026-11-01T02:03:04.567Z"), rule);
     }
 
     /** Starts the first member as the coordinator, in a process of its own. */
@@ -141,7 +137,8 @@ private static BackupRequest request(Optional<RuleName> rule) {
     BackupAttempt coordinator(ObjectStore store, int parallelShards) {
         return new BackupAttempt(
                 context(N1, new Source(N1, leaders), parallelShards),
-                ClusterTableBackup.writer(members), request(rule),
+                ClusterTableBackup.writer(members),
+                request(rule),
                 repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",

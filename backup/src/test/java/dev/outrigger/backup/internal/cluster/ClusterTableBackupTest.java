@@ -20,18 +20,18 @@ import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.RunId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ParallelHook;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
-import dev.outrigger.backup.internal.names.RuleName;
-import dev.outrigger.backup.internal.names.RunId;
-import dev.outrigger.backup.internal.names.PieceName;
-import dev.outrigger.backup.store.StoreException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -165,7 +165,9 @@ class ClusterTableBackupTest {
         });
         assertThatThrownBy(fixture.coordinator(failing, 1)::run).isInstanceOf(StoreException.class);
         List<ObjectName> written = new ArrayList<>();
-        fixture.sharedStore.pieces().forEach(object -> PieceName.parse(object.name()).ifPresent(piece -> written.add(piece.file())));
+        fixture.sharedStore
+                .pieces()
+                .forEach(object -> PieceName.parse(object.name()).ifPresent(piece -> written.add(piece.file())));
         assertThat(written).hasSize(2);
         fixture.sharedStore.pieces().delete(written.get(0));
 

@@ -73,9 +73,9 @@ class ArchitectureTest {
             backup.internal.jobs: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.node \
                 backup.internal.schedule
             backup.internal.manifest: backup backup.internal.catalog backup.internal.cluster backup.internal.context backup.internal.create \
-                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.node backup.internal.pieces \
-                backup.internal.replacement backup.internal.repository backup.internal.restore backup.internal.retention \
-                backup.internal.schedule backup.internal.series backup.internal.verify
+                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics backup.internal.node \
+                backup.internal.pieces backup.internal.replacement backup.internal.repository backup.internal.restore \
+                backup.internal.retention backup.internal.schedule backup.internal.series backup.internal.verify
             backup.internal.metrics: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.jobs \
                 backup.internal.node
             backup.internal.names: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
@@ -132,11 +132,11 @@ class ArchitectureTest {
             http.auth: http netty
             http.internal: backup backup.internal.http backup.store.s3 http netty netty.internal.dispatch netty.internal.server openapi \
                 ops.admin ops.health ops.scrape
-            json: backup.directory backup.internal.archive backup.internal.cluster backup.internal.create backup.internal.deletion \
-                backup.internal.encryption backup.internal.http backup.internal.jobs backup.internal.manifest backup.internal.metrics \
-                backup.internal.names backup.internal.replacement backup.internal.repository backup.internal.restore \
-                backup.internal.retention backup.internal.schedule backup.internal.task cluster.internal http http.internal openapi \
-                ops.admin ops.cluster ops.health ops.scrape schema secrets task
+            json: backup.directory backup.internal.archive backup.internal.catalog backup.internal.cluster backup.internal.create \
+                backup.internal.deletion backup.internal.encryption backup.internal.http backup.internal.jobs backup.internal.manifest \
+                backup.internal.metrics backup.internal.names backup.internal.replacement backup.internal.repository \
+                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.task cluster.internal http \
+                http.internal openapi ops.admin ops.cluster ops.health ops.scrape schema secrets task
             library: backup netty
             log: accesslog backup backup.directory backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
                 backup.internal.create backup.internal.deletion backup.internal.encryption backup.internal.http backup.internal.jobs \

@@ -88,8 +88,8 @@ class IncrementalGuideTest {
     }
 
     private BackupsBuilder builder() throws IOException {
-        DirectoryTables tables =
-                DirectoryTables.builder(table.getParent(), name -> {}, name -> {}).open();
+        DirectoryTables tables = DirectoryTables.builder(table.getParent(), name -> {}, name -> {})
+                .open();
         return Backups.builder("node-1", "notes", "1.0", tables, tables, directory.resolve("ops"))
                 .root(backups.toString());
     }
@@ -109,7 +109,8 @@ class IncrementalGuideTest {
             Files.writeString(table.resolve("log"), "one more record", StandardOpenOption.APPEND);
             Files.writeString(table.resolve("rows"), "Bob");
             backUp(client, "tuesday");
-            client.complete("DELETE", "/api/v1/backups/monday?location=" + URLEncoder.encode(backups.toString(), UTF_8), "");
+            client.complete(
+                    "DELETE", "/api/v1/backups/monday?location=" + URLEncoder.encode(backups.toString(), UTF_8), "");
         } finally {
             sidecar.close(Duration.ZERO);
         }
