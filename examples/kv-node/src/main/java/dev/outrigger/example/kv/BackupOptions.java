@@ -21,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -32,6 +33,7 @@ import java.util.regex.Pattern;
  * @param s3Region the region of the buckets, if it is not the usual one
  * @param interval the time between two backups at the first root; 0 for no schedule
  * @param kept how many scheduled backups to keep
+ * @param seriesLength how many scheduled backups share pieces; empty if each is whole
  * @param proofInterval the time between two rehearsals of a restore from the first root; 0 for none
  * @param keys that sign, encrypt and decrypt backups
  */
@@ -41,15 +43,25 @@ public record BackupOptions(
         Optional<String> s3Region,
         Duration interval,
         int kept,
+        OptionalInt seriesLength,
         Duration proofInterval,
         KeyOptions keys) {
 
     /** Allows only the directory {@code backups} beside the data. */
     public static final BackupOptions DEFAULT = new BackupOptions(
-            List.of(), Optional.empty(), Optional.empty(), Duration.ZERO, 14, Duration.ZERO, KeyOptions.NONE);
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Duration.ZERO,
+            14,
+            OptionalInt.empty(),
+            Duration.ZERO,
+            KeyOptions.NONE);
 
     private static final int MAX_MINUTES = 60 * 24 * 366;
     private static final int MAX_KEPT = 100_000;
+    private static final int MIN_SERIES = 2;
+    private static final int MAX_SERIES = 100;
     private static final Pattern URL = Pattern.compile("(?i)\\s*(file:/|\\w+://)");
     private static final SecretKey ACCESS_KEY = new SecretKey("s3.access_key");
     private static final SecretKey SECRET_KEY = new SecretKey("s3.secret_key");
@@ -58,6 +70,7 @@ public record BackupOptions(
         roots = List.copyOf(roots);
         requireNonNull(s3Endpoint, "s3Endpoint");
         requireNonNull(s3Region, "s3Region");
+        requireNonNull(seriesLength, "seriesLength");
         requireNonNull(keys, "keys");
     }
 
@@ -71,13 +84,15 @@ public record BackupOptions(
         for (String root : line.strings("--backup-root")) {
             roots.add(parseRoot(root));
         }
+        Duration interval = line.duration("--backup-minutes", ChronoUnit.MINUTES, MAX_MINUTES);
         Duration proofInterval = line.duration("--prove-minutes", ChronoUnit.MINUTES, MAX_MINUTES);
         return new BackupOptions(
                 roots,
                 parseEndpoint(line.string("--s3-endpoint")),
                 line.string("--s3-region"),
-                line.duration("--backup-minutes", ChronoUnit.MINUTES, MAX_MINUTES),
-                parseKept(line),
+                interval,
+                line.numberBetween("--backup-keep", 1, MAX_KEPT).orElse(DEFAULT.kept),
+                parseSeriesLength(line, interval),
                 proofInterval,
                 KeyOptions.parse(line, !proofInterval.isZero()));
     }
@@ -103,15 +118,16 @@ public record BackupOptions(
         settings.ifListed(Setting.BACKUP_ROOTS, listed::addAll);
         return listed.isEmpty()
                 ? this
-                : new BackupOptions(listed, s3Endpoint, s3Region, interval, kept, proofInterval, keys);
+                : new BackupOptions(listed, s3Endpoint, s3Region, interval, kept, seriesLength, proofInterval, keys);
     }
 
-    private static int parseKept(CommandLine line) throws UsageException {
-        int kept = line.number("--backup-keep", DEFAULT.kept, MAX_KEPT);
-        if (kept == 0) {
-            throw new UsageException("--backup-keep: '0' (expected: 1 to " + MAX_KEPT + ")");
+    private static OptionalInt parseSeriesLength(CommandLine line, Duration interval) throws UsageException {
+        OptionalInt length = line.numberBetween("--backup-incremental", MIN_SERIES, MAX_SERIES);
+        if (length.isPresent() && interval.isZero()) {
+            throw new UsageException("--backup-incremental: without a schedule (expected: --backup-minutes too,"
+                    + " since only the backups of its rule are incremental)");
         }
-        return kept;
+        return length;
     }
 
     private static Optional<URI> parseEndpoint(Optional<String> text) throws UsageException {
@@ -138,6 +154,9 @@ public record BackupOptions(
         BackupPolicy policy = BackupPolicy.at(allowed.get(0));
         if (!interval.isZero()) {
             policy = policy.backupEvery(interval, Duration.ZERO).keepLast(kept);
+        }
+        if (seriesLength.isPresent()) {
+            policy = policy.incremental(seriesLength.getAsInt());
         }
         if (!proofInterval.isZero()) {
             policy = policy.proveEvery(proofInterval);

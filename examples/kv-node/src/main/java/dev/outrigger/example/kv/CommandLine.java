@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -145,19 +146,24 @@ public final class CommandLine {
      * @param defaultValue the result if the option was not given
      */
     public int number(String name, int defaultValue, int highest) throws UsageException {
+        return numberBetween(name, 0, highest).orElse(defaultValue);
+    }
+
+    /** Returns an option whose value is a number from {@code lowest} to {@code highest}. */
+    public OptionalInt numberBetween(String name, int lowest, int highest) throws UsageException {
         Optional<String> value = string(name);
         if (value.isEmpty()) {
-            return defaultValue;
+            return OptionalInt.empty();
         }
         try {
             int number = Integer.parseInt(value.get());
-            if (number >= 0 && number <= highest) {
-                return number;
+            if (number >= lowest && number <= highest) {
+                return OptionalInt.of(number);
             }
         } catch (NumberFormatException e) {
             // reported below, like a number out of range
         }
-        throw new UsageException(name + ": '" + value.get() + "' (expected: 0 to " + highest + ")");
+        throw new UsageException(name + ": '" + value.get() + "' (expected: " + lowest + " to " + highest + ")");
     }
 
     /**

@@ -53,6 +53,9 @@ public record Options(
                                     times (default: DIR/backups)
               --backup-minutes N    make a backup at the first root every N minutes, or 6h or 1d (default: 0, none)
               --backup-keep N       how many of these backups to keep (default: 14)
+              --backup-incremental N
+                                    these backups store only what has changed, in series of N, 2 to 100; keep more
+                                    than N (default: each backup is whole)
               --prove-minutes N     restore the newest backup every N minutes on trial, beside the data (default: 0, never)
               --backup-signing-key-file FILE
                                     key that signs backups; only those with its signature are restored (default: none)

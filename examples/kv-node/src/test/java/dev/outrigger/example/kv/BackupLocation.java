@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 interface BackupLocation extends AutoCloseable {
 
     String MANIFEST = "-cluster-metadata.json";
+    String PIECES = "pieces/";
     int MAX_MANIFEST = 1 << 20;
 
     /** Returns the location as requests name it. */
@@ -25,6 +26,15 @@ interface BackupLocation extends AutoCloseable {
 
     /** Returns the names of all files, including hidden ones. */
     SortedSet<String> names();
+
+    /** Returns the names of the complete pieces, which begin with {@link #PIECES}. A node may write and remove some meanwhile. */
+    default List<String> pieces() {
+        return names().stream().filter(BackupLocation::isPiece).toList();
+    }
+
+    static boolean isPiece(String name) {
+        return name.startsWith(PIECES) && !name.startsWith(PIECES + ".") && name.endsWith(".zst");
+    }
 
     byte[] read(String name);
 

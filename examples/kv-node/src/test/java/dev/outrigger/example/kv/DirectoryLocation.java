@@ -43,6 +43,15 @@ record DirectoryLocation(Path directory) implements BackupLocation {
     }
 
     @Override
+    public List<String> pieces() {
+        return Stream.ofNullable(directory.resolve(PIECES).toFile().list())
+                .flatMap(Stream::of)
+                .map(name -> PIECES + name)
+                .filter(BackupLocation::isPiece)
+                .toList();
+    }
+
+    @Override
     public byte[] read(String name) {
         try {
             return Files.readAllBytes(directory.resolve(name));

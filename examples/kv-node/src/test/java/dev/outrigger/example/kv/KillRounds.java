@@ -153,7 +153,7 @@ final class KillRounds {
                 + "\",\"restore_mode\":\"overwrite\",\"rename\":" + rename + "}";
     }
 
-    private static String accepted(HttpResponse<String> answer) {
+    static String accepted(HttpResponse<String> answer) {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
         return NodeJobs.json(answer).string("job_id");
     }

@@ -27,6 +27,11 @@ final class NodeJobs {
             return new Job(
                     json.string("id"), json.string("type"), json.string("state"), json.optionalString("last_error"));
         }
+
+        /** The job of a schedule never ends. */
+        private boolean isAtWork() {
+            return AT_WORK.contains(state) && !type.equals("schedule");
+        }
     }
 
     /** Parses the body of an answer. */
@@ -46,7 +51,7 @@ final class NodeJobs {
         return await("the end of all jobs")
                 .pollDelay(Duration.ZERO)
                 .pollInterval(PAUSE)
-                .until(() -> list(node), jobs -> jobs.stream().noneMatch(job -> AT_WORK.contains(job.state())));
+                .until(() -> list(node), jobs -> jobs.stream().noneMatch(Job::isAtWork));
     }
 
     /** Waits until a job has ended, and returns it. */

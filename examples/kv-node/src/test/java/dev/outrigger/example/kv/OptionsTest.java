@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ class OptionsTest {
                         Optional.of("eu-west-3"),
                         Duration.ofHours(1),
                         7,
+                        OptionalInt.of(5),
                         Duration.ofMinutes(90),
                         KeyOptions.NONE),
                 Optional.of(Path.of("p")),
@@ -74,6 +76,8 @@ class OptionsTest {
                         "60",
                         "--backup-keep",
                         "7",
+                        "--backup-incremental",
+                        "5",
                         "--prove-minutes",
                         "90",
                         "--keystore-password-file",
@@ -93,6 +97,7 @@ class OptionsTest {
                         "--s3-region=eu-west-3",
                         "--backup-minutes=60",
                         "--backup-keep=7",
+                        "--backup-incremental=5",
                         "--prove-minutes=90",
                         "--keystore-password-file=p",
                         "--drain-seconds=16"))
@@ -123,6 +128,11 @@ class OptionsTest {
             quoteCharacter = '`',
             value = {
                 "--backup-keep 0 | --backup-keep: '0' (expected: 1 to 100000)",
+                "--backup-incremental 7 | --backup-incremental: without a schedule (expected: --backup-minutes too, since only the backups of its rule are incremental)",
+                "--backup-minutes 5 --backup-incremental 1 | --backup-incremental: '1' (expected: 2 to 100)",
+                "--backup-minutes 5 --backup-incremental 101 | --backup-incremental: '101' (expected: 2 to 100)",
+                "--backup-minutes 5 --backup-incremental true | --backup-incremental: 'true' (expected: 2 to 100)",
+                "--backup-incremental --backup-minutes 5 | --backup-incremental: the value is missing",
                 "--backup-recipient age1x | --backup-recipient: without a signing key (expected: --backup-signing-key-file too, since encryption does not prove who wrote a backup)",
                 "--backup-accept-signing-key-file k | --backup-accept-signing-key-file: without the current key (expected: --backup-signing-key-file too)",
                 "--backup-recipient age1x --backup-signing-key-file k --prove-minutes 5 | --prove-minutes: without a private key (expected: --backup-identity-file too, since a rehearsal decrypts the backup)",

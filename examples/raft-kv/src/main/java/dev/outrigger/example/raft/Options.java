@@ -63,6 +63,9 @@ public record Options(
                                     be given several times (default: the directory backups below --data)
               --backup-minutes N    make a backup of the cluster at the first root every N minutes, or 6h or 1d (default: 0, none)
               --backup-keep N       how many of these backups to keep (default: 14)
+              --backup-incremental N
+                                    these backups store only what has changed, in series of N, 2 to 100; keep more
+                                    than N; the same on all nodes (default: each backup is whole)
               --prove-minutes N     restore the newest backup every N minutes on trial, beside the data (default: 0, never)
               --backup-signing-key-file FILE
                                     key that signs backups, the same on all nodes (default: none)

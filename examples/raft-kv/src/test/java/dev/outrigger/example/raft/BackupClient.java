@@ -28,10 +28,19 @@ final class BackupClient {
 
     /** Requests a backup of all tables from a node, and returns the id of the job. */
     String startBackup(String node, String id) {
+        return startBackup(node, id, "");
+    }
+
+    /** Does the same for the rule of the schedule. */
+    String startBackupOfRule(String node, String id) {
+        return startBackup(node, id, ",\"rule\":\"default\"");
+    }
+
+    private String startBackup(String node, String id, String more) {
         return job(Http.post(
                 cluster.ops(node),
                 "/api/v1/backup?wait=0",
-                "{\"backup_id\":\"%s\",\"location\":\"%s\"}".formatted(id, location)));
+                "{\"backup_id\":\"%s\",\"location\":\"%s\"%s}".formatted(id, location, more)));
     }
 
     /** Requests a restore that replaces all tables, and returns the id of the job. */

@@ -30,6 +30,7 @@ final class OftenScheduled {
                                 backups.s3Region(),
                                 INTERVAL,
                                 backups.kept(),
+                                backups.seriesLength(),
                                 backups.proofInterval(),
                                 backups.keys()),
                         given.drainDelay()))

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,8 @@ class OptionsTest {
                 "--peer-token-file=t",
                 "--peer-ca=c",
                 "--backup-root=s3://bucket/p",
+                "--backup-minutes=60",
+                "--backup-incremental=7",
                 "--backup-signing-key-file=k",
                 "--drain-seconds=16");
 
@@ -66,8 +69,9 @@ class OptionsTest {
                                 List.of("s3://bucket/p"),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Duration.ZERO,
+                                Duration.ofHours(1),
                                 14,
+                                OptionalInt.of(7),
                                 Duration.ZERO,
                                 new KeyOptions(
                                         Optional.of(Path.of("k")), List.of(), false, List.of(), Optional.empty())),
@@ -103,6 +107,7 @@ class OptionsTest {
                 "--cluster=a=h:1:2:3,b=h:4:2:6 | --cluster: h:2 twice (expected: each name and port once)",
                 "--token-file=t                | --peer-token-file: missing (expected: the token that nodes show each other)",
                 "--drain-seconds=-1            | --drain-seconds: '-1' (expected: 0 to 3600 whole seconds, such as 30, 30m or PT30M)",
+                "--backup-incremental=1        | --backup-incremental: '1' (expected: 2 to 100)",
                 "--port=1                      | --port: unknown option (--help lists them)"
             })
     void whatIsWrongIsNamed(String argument, String message) {
