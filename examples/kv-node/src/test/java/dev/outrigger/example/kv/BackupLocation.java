@@ -36,6 +36,8 @@ interface BackupLocation extends AutoCloseable {
         return name.startsWith(PIECES) && !name.startsWith(PIECES + ".") && name.endsWith(".zst");
     }
 
+    boolean has(String name);
+
     byte[] read(String name);
 
     /** Returns the number of uploads that are neither completed nor aborted. */

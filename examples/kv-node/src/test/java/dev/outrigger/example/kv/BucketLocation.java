@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 
 /** Backups in a bucket, below a prefix. */
 final class BucketLocation implements BackupLocation {
@@ -40,6 +41,16 @@ final class BucketLocation implements BackupLocation {
                 .contents()
                 .forEach(object -> names.add(object.key().substring(prefix.length() + 1)));
         return names;
+    }
+
+    @Override
+    public boolean has(String name) {
+        try {
+            client.headObject(head -> head.bucket(S3Server.BUCKET).key(key(name)));
+            return true;
+        } catch (NoSuchKeyException e) {
+            return false;
+        }
     }
 
     @Override

@@ -52,6 +52,11 @@ record DirectoryLocation(Path directory) implements BackupLocation {
     }
 
     @Override
+    public boolean has(String name) {
+        return Files.exists(directory.resolve(name));
+    }
+
+    @Override
     public byte[] read(String name) {
         try {
             return Files.readAllBytes(directory.resolve(name));

@@ -18,8 +18,14 @@ final class KilledNode implements AutoCloseable {
     private NodeProcess process;
 
     KilledNode(Path directory, BackupLocation location) {
+        this(directory, location, List.of());
+    }
+
+    /** @param options of the node, which come before those of the location */
+    KilledNode(Path directory, BackupLocation location, List<String> options) {
         this.directory = directory;
-        this.nodeOptions = location.nodeOptions();
+        this.nodeOptions =
+                Stream.concat(options.stream(), location.nodeOptions().stream()).toList();
         this.machineOptions.addAll(location.machineOptions());
         this.process = start();
     }
