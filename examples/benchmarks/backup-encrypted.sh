@@ -11,7 +11,10 @@ unpack_encrypted() {
     sync -f "$work/untar"
 }
 
-in_restic() { RESTIC_PASSWORD=benchmark restic --quiet --no-cache --repo "$work/restic" "$@" >/dev/null; }
+# A command that runs restic and measures it, or nothing.
+restic_meter=()
+
+in_restic() { RESTIC_PASSWORD=benchmark "${restic_meter[@]}" restic --quiet --no-cache --repo "$work/restic" "$@" >/dev/null; }
 
 restic_pack() { (cd "$work/data" && in_restic backup .); }
 
@@ -33,15 +36,21 @@ restic_restore() {
     timed_command restic_unpack
 }
 
-# Compares a table of 64 files of $1 bytes. The functions of backup.sh see the local variables.
-encrypted() {
+# Lets the next node encrypt.
+create_keys() {
     command -v age >/dev/null || fail "age: missing"
-    local warm_ups=${WARM_UPS:-3} pack=pack_encrypted unpack=unpack_encrypted peer="tar, zstd and age" restic='' has_goal=''
-    local count recipient keys
-    rm -rf "$work/identity" "$work/restic" "$work/empty-restic"
+    rm -f "$work/identity"
     age-keygen -o "$work/identity" 2>/dev/null
     recipient=$(age-keygen -y "$work/identity")
     keys=("$recipient" "$work/identity")
+}
+
+# Compares a table of 64 files of $1 bytes. The functions of backup.sh see the local variables.
+encrypted() {
+    local warm_ups=${WARM_UPS:-3} pack=pack_encrypted unpack=unpack_encrypted peer="tar, zstd and age" restic='' has_goal=''
+    local count recipient keys
+    rm -rf "$work/restic" "$work/empty-restic"
+    create_keys
     if command -v restic >/dev/null; then
         restic=yes
         in_restic init

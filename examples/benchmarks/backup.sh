@@ -4,6 +4,7 @@
 #
 #   examples/benchmarks/backup.sh                1 GiB in 64 files as 1, 4 and 64 shards, plain and encrypted, and 20,000 small files
 #   examples/benchmarks/backup.sh --encrypted    only the encrypted case, beside "tar | zstd | age" and restic
+#   examples/benchmarks/backup.sh --incremental  four workloads of which 1 % changes, beside whole backups and restic: see incremental.md
 #   examples/benchmarks/backup.sh --small        only the 20,000 small files
 #   examples/benchmarks/backup.sh --huge         10 GiB of generated data, without tar
 #   examples/benchmarks/backup.sh --probes       /health/quick every 5 ms, with and without backups
@@ -34,6 +35,7 @@ peer="tar and zstd"
 restic=
 has_goal=yes
 source examples/benchmarks/backup-encrypted.sh
+source examples/benchmarks/backup-incremental.sh
 
 work=$(mktemp -d "${DIRECTORY:-/var/tmp}/outrigger-backup.XXXXXX")
 node=
@@ -77,6 +79,10 @@ start_node() {
     "$java" "${jvm[@]}" -cp "$class_path" "$package.BackupNode" "$port" "$1" "$work" "$files" "$file_bytes" "$shard_count" "${keys[@]}" \
         >"$work/node.log" 2>&1 &
     node=$!
+    await_node
+}
+
+await_node() {
     local end=$((SECONDS + 60))
     until [[ $(curl --silent --output /dev/null --write-out '%{http_code}' "$base/ready") == 200 ]] && accepts_jobs; do
         if ! kill -0 "$node" 2>/dev/null; then cat "$work/node.log" >&2 && fail "the node ended before it was ready"; fi
@@ -104,7 +110,7 @@ stop_node() {
 
 post() { curl --silent --show-error --max-time 900 --header 'Content-Type: application/json' --data "$2" "$base/api/v1$1"; }
 
-order() { printf '{"backup_id":"b1","location":"file://%s/backups"}' "$work"; }
+order() { printf '{"backup_id":"%s","location":"file://%s/backups"%s}' "${backup_id:-b1}" "$work" "${more_fields:-}"; }
 
 order_backup() {
     local answer
@@ -351,7 +357,8 @@ probes() {
 for tool in curl tar zstd; do command -v $tool >/dev/null || fail "$tool: missing"; done
 if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then fail "port $port is taken"; fi
 
-mvn -q -DskipTests -pl examples/benchmarks -am package
+mvn -q -DskipTests -pl examples/kv-node,examples/benchmarks -am package \
+    dependency:build-classpath -Dmdep.includeScope=runtime -Dmdep.outputFile=target/class-path
 class_path=$(printf '%s:' examples/benchmarks/target/benchmarks.jar examples/benchmarks/target/lib/*.jar)
 echo "$(grep -m 1 'model name' /proc/cpuinfo | sed 's/.*: //'), $(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg);" \
     "$("$java" -version 2>&1 | sed -n 2p); $(df --output=fstype "$work" | tail -n 1); ${jvm[*]}"
@@ -362,6 +369,7 @@ case $mode in
         small 20000
         ;;
     --encrypted) encrypted $((16 * mib)) ;;
+    --incremental) incremental $((${MEBIBYTES:-1024} * mib)) ;;
     --small) small 20000 ;;
     --huge) huge $((160 * mib)) ;;
     --probes) probes 20 $((16 * mib)) ;;
@@ -372,10 +380,11 @@ case $mode in
         shards=2
         large $((64 * 1024))
         encrypted $((64 * 1024))
+        TURNS=1 PAIRS=1 incremental $((16 * mib))
         small 40
         huge $((256 * 1024))
         probes 1 $((64 * 1024))
         ;;
-    *) fail "$mode (expected: nothing, --encrypted, --small, --huge, --probes or --smoke)" ;;
+    *) fail "$mode (expected: nothing, --encrypted, --incremental, --small, --huge, --probes or --smoke)" ;;
 esac
 exit $code

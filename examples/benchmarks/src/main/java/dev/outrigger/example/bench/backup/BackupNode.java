@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.BackupsBuilder;
+import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
@@ -15,29 +16,38 @@ import java.lang.management.MemoryType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** A node with a sidecar and one table, to measure backup and restore. Runs until it is killed. */
 public final class BackupNode {
 
+    private static final int SERIES_LENGTH = 100;
+
     private BackupNode() {}
 
     /**
-     * The arguments are a port on loopback; {@code stored} for files in the directory {@code data}, or {@code synthetic} for generated
-     * files; a directory for {@code backups}, {@code restored} and {@code ops}; and the number of files, the bytes per file, and the number
+     * The arguments are a port on loopback; {@code stored} for files in the directory {@code data}, {@code synthetic} for generated
+     * files, or {@code changing} for those of {@link ChangingFiles}, whose backups with the rule {@code default} are incremental; a
+     * directory for {@code backups}, {@code restored} and {@code ops}; and the number of files, the bytes per file, and the number
      * of shards. To encrypt, a recipient and the file with its private key follow.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         List<String> words = List.of(arguments);
         int port = Integer.parseInt(words.get(0));
         Path directory = Path.of(words.get(2)).toAbsolutePath();
-        Optional<Path> root = words.get(1).equals("stored") ? Optional.of(directory.resolve("data")) : Optional.empty();
-        DataSetSnapshot snapshot = new DataSetSnapshot(DataSet.of(words.subList(3, 6)), root);
+        DataSet data = DataSet.of(words.subList(3, 6));
+        DataSetSnapshot snapshot =
+                new DataSetSnapshot(data.shards(), listing(words.get(1), data, directory.resolve("data")));
         Path restored = Files.createDirectories(directory.resolve("restored"));
-        Path backupRoot = Files.createDirectories(directory.resolve("backups"));
+        String location = Files.createDirectories(directory.resolve("backups"))
+                .toRealPath()
+                .toUri()
+                .toString();
         SingleTableStore tables = new SingleTableStore(snapshot, restored);
         BackupsBuilder builder = Backups.builder("load", "load", "1.0", tables, tables, directory.resolve("ops"))
-                .root(backupRoot.toRealPath().toUri().toString());
+                .root(location);
+        if (words.get(1).equals("changing")) {
+            builder.policy(BackupPolicy.at(location).keepLast(2 * SERIES_LENGTH).incremental(SERIES_LENGTH));
+        }
         if (words.size() > 6) {
             SecretValue identity = SecretValue.of(Files.readString(Path.of(words.get(7))));
             builder.signingKey("the key of a benchmark".getBytes(US_ASCII))
@@ -57,6 +67,15 @@ public final class BackupNode {
             System.out.println("listens at " + sidecar.address());
             Thread.currentThread().join();
         }
+    }
+
+    private static DataSetSnapshot.Listing listing(String kind, DataSet data, Path root) {
+        return switch (kind) {
+            case "stored" -> shard -> data.storedFiles(shard, root);
+            case "synthetic" -> data::syntheticFiles;
+            case "changing" -> shard -> ChangingFiles.shardFiles(root, shard);
+            default -> throw new IllegalArgumentException(kind + " (expected: stored, synthetic or changing)");
+        };
     }
 
     /** Returns the sum of the peaks of all memory pools, which may be from different moments. */

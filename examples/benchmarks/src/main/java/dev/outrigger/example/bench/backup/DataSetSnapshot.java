@@ -6,18 +6,23 @@ import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A snapshot of a data set, which never changes.
+ * A snapshot of files that do not change during a backup.
  *
- * @param data the files
- * @param root the directory of the files; empty if they are generated
+ * @param shardCount the number of shards
+ * @param listing lists the files of each
  */
-record DataSetSnapshot(DataSet data, Optional<Path> root) implements TableSnapshot {
+record DataSetSnapshot(int shardCount, Listing listing) implements TableSnapshot {
+
+    /** Lists the files of a shard. */
+    @FunctionalInterface
+    interface Listing {
+
+        List<ShardFile> files(int shard) throws IOException;
+    }
 
     @Override
     public TableDescription description() {
@@ -26,7 +31,7 @@ record DataSetSnapshot(DataSet data, Optional<Path> root) implements TableSnapsh
 
     @Override
     public List<ShardSnapshot> shards() {
-        return IntStream.range(0, data.shards())
+        return IntStream.range(0, shardCount)
                 .<ShardSnapshot>mapToObj(Shard::new)
                 .toList();
     }
@@ -49,7 +54,7 @@ record DataSetSnapshot(DataSet data, Optional<Path> root) implements TableSnapsh
 
         @Override
         public List<ShardFile> files() throws IOException {
-            return root.isPresent() ? data.storedFiles(id, root.get()) : data.syntheticFiles(id);
+            return listing.files(id);
         }
     }
 }

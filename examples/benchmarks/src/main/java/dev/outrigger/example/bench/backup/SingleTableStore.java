@@ -29,11 +29,11 @@ final class SingleTableStore implements BackupSource, RestoreTarget {
 
     private static final TableName TABLE_NAME = new TableName("load");
 
-    private final DataSetSnapshot snapshot;
+    private final TableSnapshot snapshot;
     private final Path restoreRoot;
     private final Path tableDirectory;
 
-    SingleTableStore(DataSetSnapshot snapshot, Path restored) {
+    SingleTableStore(TableSnapshot snapshot, Path restored) {
         this.snapshot = snapshot;
         this.restoreRoot = restored;
         this.tableDirectory = restored.resolve("table");
