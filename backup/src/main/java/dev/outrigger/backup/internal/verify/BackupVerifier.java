@@ -62,7 +62,7 @@ public final class BackupVerifier {
      *
      * @param result of the verification
      * @param newDamage whether the backup is damaged and no earlier verification has found that
-     * @param stored whether the result is stored beside the backup; false if the location cannot be written
+     * @param stored whether the result is stored beside the backup, and those of the others too; false if the location cannot be written
      * @param others the results of other backups that have the same damaged pieces, unless that was known
      */
     public record Verified(
@@ -104,11 +104,14 @@ public final class BackupVerifier {
         boolean knownBefore = earlier.stream().anyMatch(name -> !name.outcome().isFine());
         List<VerificationName> replaceable =
                 earlier.stream().filter(name -> !standing.containsKey(name)).toList();
-        List<VerificationResult> others = share(
+        Shared shared = share(
                 result, Optional.of(new TransferControl(context.throttle(), bytes -> {}, control::throwIfStopped)));
-        return new Verified(
-                result, !result.isFine() && !knownBefore, store(result, result.outcome(), replaceable), others);
+        boolean stored = store(result, result.outcome(), replaceable) && shared.stored();
+        return new Verified(result, !result.isFine() && !knownBefore, stored, shared.results());
     }
+
+    /** The results of the other backups that a damage affects, and whether the location has taken the mark and all of them. */
+    private record Shared(List<VerificationResult> results, boolean stored) {}
 
     /**
      * Stores the damage of an incremental backup for the others that it affects, and returns their results.
@@ -116,28 +119,39 @@ public final class BackupVerifier {
      * @param reading as for {@link SharedDamage}
      * @throws IOException if the store fails for the moment. The own result must not be stored then, or nobody would try again
      */
-    private List<VerificationResult> share(VerificationResult result, Optional<TransferControl> reading)
-            throws IOException {
-        List<VerificationResult> others = new ArrayList<>();
+    private Shared share(VerificationResult result, Optional<TransferControl> reading) throws IOException {
+        List<VerificationResult> others = List.of();
+        boolean stored = true;
         try {
             Optional<Manifest> backup =
                     result.outcome() == Outcome.DAMAGED ? repository.manifests().read(result.id()) : Optional.empty();
             if (backup.isPresent()) {
-                others.addAll(new SharedDamage(repository, reading).mark(backup.get(), result.findings()));
-            }
-            for (VerificationResult other : others) {
-                logDamage(other);
-                add(other, Outcome.DAMAGED);
+                others = new SharedDamage(repository, reading).mark(backup.get(), result.findings());
             }
         } catch (BadManifestException e) {
             // Each node sees for itself that the manifest is corrupt.
         } catch (StoreException e) {
-            if (!e.isPermanent() && !(e instanceof StoreFullException)) {
-                throw e;
-            }
-            reportNotStored(result, e);
+            reportRefusal(result, e);
+            stored = false;
         }
-        return others;
+        for (VerificationResult other : others) {
+            logDamage(other);
+            try {
+                add(other, Outcome.DAMAGED);
+            } catch (StoreException e) {
+                reportRefusal(other, e);
+                stored = false;
+            }
+        }
+        return new Shared(others, stored);
+    }
+
+    /** Throws a failure that may pass. */
+    private void reportRefusal(VerificationResult result, StoreException e) throws StoreException {
+        if (!e.isPermanent() && !(e instanceof StoreFullException)) {
+            throw e;
+        }
+        reportNotStored(result, e);
     }
 
     /**
@@ -169,7 +183,8 @@ public final class BackupVerifier {
             List<DamagedFile> found = List.of(verification.damagedFile(file, reason));
             VerificationResult result = VerificationResult.of(id, manifest.get().token(), found.size(), found);
             logDamage(result);
-            List<VerificationResult> results = share(result, Optional.empty());
+            List<VerificationResult> results =
+                    new ArrayList<>(share(result, Optional.empty()).results());
             store(result, result.outcome(), List.of());
             results.add(result);
             return results;

@@ -20,6 +20,7 @@ import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RunId;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.retention.RetentionRule;
 import dev.outrigger.backup.internal.verify.BackupVerifier;
@@ -250,6 +251,27 @@ class SeriesTest {
         assertThat(location.repository(location.store).verifications().of(new BackupId("b2")))
                 .extracting(VerificationName::outcome)
                 .containsExactly(VerificationName.Outcome.DAMAGED);
+    }
+
+    @Test
+    void aResultThatTheStoreRefusesCostsOnlyItselfAndIsReported() throws Exception {
+        location.backup("b1");
+        List<StoredObject> ofFirst = pieces();
+        location.backup("b2");
+        location.backup("b3");
+        for (StoredObject piece : ofFirst) {
+            location.store.pieces().delete(piece.name());
+        }
+        BackupRepository full = location.repository(failingAt(
+                Operation.REPLACE, "b2-", new StoreFullException("full", Location.parse("s3://bucket"), null)));
+
+        BackupVerifier.Verified verified =
+                new BackupVerifier(location.context(), full, JobControl.NONE).verify(new BackupId("b1"));
+
+        assertThat(verified.stored()).isFalse();
+        assertThat(List.of("b1", "b3"))
+                .allSatisfy(id ->
+                        assertThat(full.verifications().of(new BackupId(id))).hasSize(1));
     }
 
     @Test
