@@ -116,6 +116,24 @@ class AddedBytesTest {
     }
 
     @Test
+    void theCounterOfBytesSaysThatItCountsUnchangedOnesToo() {
+        backUp("b1");
+        long first = bytesTotal();
+        backUp("b2");
+
+        assertThat(bytesTotal()).isEqualTo(2 * first).isPositive();
+        assertThat(MetricsText.of(node))
+                .anyMatch(line -> line.matches("# HELP outrigger_backup_bytes_total .* read.* changed or not\\."));
+    }
+
+    private long bytesTotal() {
+        return MetricsText.of(node).stream()
+                .filter(line -> line.startsWith("outrigger_backup_bytes_total "))
+                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+                .sum();
+    }
+
+    @Test
     void theDryRunOfARestoreCountsThePieces() throws IOException {
         backUp("b1");
 

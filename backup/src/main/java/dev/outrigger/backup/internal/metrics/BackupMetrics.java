@@ -143,8 +143,9 @@ public final class BackupMetrics {
      * @param latestFailure creates the metric of the latest backup from its name
      */
     public MetricsSource metrics(String prefix, Function<String, MetricFamily> latestFailure) {
-        List<MetricFamily> families = new ArrayList<>(backup.families(prefix + "_backup", "backups"));
-        families.addAll(restore.families(prefix + "_restore", "restores"));
+        List<MetricFamily> families = new ArrayList<>(backup.families(
+                prefix + "_backup", "backups", "Bytes that backups have read, before compression, changed or not."));
+        families.addAll(restore.families(prefix + "_restore", "restores", "Bytes transferred by restores."));
         families.add(latestFailure.apply(prefix + "_backup_latest_failure_timestamp_seconds"));
         families.add(MetricFamily.ofEach(
                 MetricType.GAUGE,

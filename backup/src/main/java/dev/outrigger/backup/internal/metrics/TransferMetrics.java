@@ -99,10 +99,11 @@ public final class TransferMetrics {
      *
      * @param prefix of the metric names, such as {@code outrigger_backup}
      * @param what describes the jobs, such as {@code backups}
+     * @param bytesHelp says which bytes they count
      */
-    List<MetricFamily> families(String prefix, String what) {
+    List<MetricFamily> families(String prefix, String what, String bytesHelp) {
         return List.of(
-                MetricFamily.counter(prefix + "_bytes_total", "Bytes transferred by " + what + ".", bytes::sum),
+                MetricFamily.counter(prefix + "_bytes_total", bytesHelp, bytes::sum),
                 MetricFamily.ofEach(
                         MetricType.COUNTER,
                         prefix + "_ended_total",
