@@ -69,7 +69,7 @@ public final class SeriesChoice {
         try {
             newest = newest(rule);
         } catch (BadManifestException e) {
-            return begin("an earlier manifest is unreadable");
+            return begin("an earlier manifest lacks the current signature, or is unreadable");
         }
         Optional<SeriesId> series = newest.flatMap(Manifest::series);
         if (series.isEmpty()) {
