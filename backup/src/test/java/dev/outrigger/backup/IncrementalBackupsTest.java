@@ -219,6 +219,29 @@ class IncrementalBackupsTest {
         assertThat(statuses()).isEqualTo(Map.of("b1", "completed", "b2", "damaged", "b3", "completed"));
     }
 
+    /** The remedies for a full location. */
+    @Test
+    void backupsAreDeletedAfterTheirListsOrAllPiecesOfTheirSeriesWereRemovedByHand() throws Exception {
+        start(builder -> builder);
+        String series = backUp("b1").series().orElseThrow().value();
+        List<Manifest> later = List.of(backUp("b2"), backUp("b3"), backUp("b4"));
+
+        node.store().delete(new ObjectName("shard-0-users-b1.pieces"));
+        delete("b1", "");
+        assertThat(run("/backups/b2/verify").string("status")).isEqualTo("fine");
+        for (StoredObject piece : pieces()) {
+            if (piece.name().value().startsWith(series + "~")) {
+                node.store().pieces().delete(piece.name());
+            }
+        }
+        assertThat(run("/backups/b4/verify").string("status")).isEqualTo("fine");
+        delete("b2", "");
+        delete("b3", "");
+
+        assertThat(statuses()).isEqualTo(Map.of("b4", "completed"));
+        assertThat(dataBytes()).isEqualTo(later.get(2).sizeBytes());
+    }
+
     @Test
     void aPolicyTakesTwoToAHundredBackupsAndKeepsTheNumber() {
         assertThatIllegalArgumentException()
