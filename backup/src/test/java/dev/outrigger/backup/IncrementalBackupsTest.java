@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -165,6 +166,21 @@ class IncrementalBackupsTest {
         }
     }
 
+    @Test
+    void theDryRunOfADeletionCountsThePiecesOfABackupWithAnUnreadableManifest() throws Exception {
+        start(builder -> builder);
+        backUp("b1");
+        node.tables.put("users", Map.of("0/other", text(2, 1_200_000)));
+        backUp("b2");
+        node.store().replace(new ObjectName("b2-cluster-metadata.json"), "{".getBytes(UTF_8));
+        long before = dataBytes();
+
+        long announced = delete("b2", "&last=true&dry_run=true").longValue("bytes");
+        delete("b2", "&last=true");
+
+        assertThat(announced).isEqualTo(before - dataBytes()).isGreaterThan(800_000);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"clear", "with key", "without key"})
     void aDamagedPieceMarksEveryBackupThatHasItAndEndsTheSeries(String keys) throws Exception {
@@ -240,6 +256,18 @@ class IncrementalBackupsTest {
 
         assertThat(statuses()).isEqualTo(Map.of("b4", "completed"));
         assertThat(dataBytes()).isEqualTo(later.get(2).sizeBytes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void openWarnsUnlessMoreBackupsAreKeptThanASeriesHas(int kept) throws Exception {
+        try (LogCapture log = LogCapture.at(Level.WARN)) {
+            node.install(new TestSidecar(), builder -> builder.policy(POLICY.keepLast(kept)));
+
+            assertThat(log.events())
+                    .filteredOn(event -> event.getFormattedMessage().contains("Keep more backups than a series has"))
+                    .hasSize(kept == 3 ? 1 : 0);
+        }
     }
 
     @Test
