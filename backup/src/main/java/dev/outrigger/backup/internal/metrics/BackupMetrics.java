@@ -190,6 +190,12 @@ public final class BackupMetrics {
                 this::groupTotals,
                 BackupMetrics::labels,
                 group -> group.getValue().bytes()));
+        families.addAll(incrementalFamilies(prefix));
+        return MetricsSource.of("backup", families);
+    }
+
+    private List<MetricFamily> incrementalFamilies(String prefix) {
+        List<MetricFamily> families = new ArrayList<>();
         families.add(MetricFamily.ofEach(
                 MetricType.GAUGE,
                 prefix + "_backup_piece_bytes",
@@ -206,7 +212,7 @@ public final class BackupMetrics {
                 prefix + "_backup_last_incremental_size_bytes",
                 "Bytes that a restore of the last completed incremental backup at a location downloads.",
                 Increment::sizeBytes));
-        return MetricsSource.of("backup", families);
+        return families;
     }
 
     private MetricFamily ofLastIncrements(String name, String help, ToLongFunction<Increment> bytes) {
