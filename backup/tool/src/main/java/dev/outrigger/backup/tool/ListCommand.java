@@ -148,23 +148,7 @@ final class ListCommand extends LocationCommand {
                 "LOCKED UNTIL",
                 "STATE")));
         for (Row row : rows) {
-            BackupEntry backup = row.backup();
-            table.add(new ArrayList<>(List.of(
-                    backup.id().clientId(),
-                    backup.timestamp().map(Wording::time).orElse(Wording.NONE),
-                    Wording.writer(backup).orElse(Wording.NONE),
-                    backup.product().map(Product::name).orElse(Wording.NONE),
-                    row.error().isPresent() ? Wording.NONE : Wording.names(backup.tables(), MAX_TABLES),
-                    backup.sizeBytes().isPresent()
-                            ? Wording.size(backup.sizeBytes().getAsLong())
-                            : Wording.NONE,
-                    backup.increment()
-                            .map(known -> Wording.size(known.addedBytes()))
-                            .orElse(Wording.NONE),
-                    backup.series().map(SeriesId::value).orElse(Wording.NONE),
-                    shortRecipients(backup),
-                    backup.lockedUntil().map(Wording::lock).orElse(Wording.NONE),
-                    row.state())));
+            table.add(new ArrayList<>(cells(row)));
         }
         List<String> recipients = rows.stream()
                 .flatMap(row -> row.backup().recipients().keys().stream())
@@ -187,6 +171,24 @@ final class ListCommand extends LocationCommand {
         if (!recipients.isEmpty()) {
             output.note("The recipients in full: " + Wording.names(recipients, Wording.MAX_NAMES) + ".");
         }
+    }
+
+    private static List<String> cells(Row row) {
+        BackupEntry backup = row.backup();
+        return List.of(
+                backup.id().clientId(),
+                backup.timestamp().map(Wording::time).orElse(Wording.NONE),
+                Wording.writer(backup).orElse(Wording.NONE),
+                backup.product().map(Product::name).orElse(Wording.NONE),
+                row.error().isPresent() ? Wording.NONE : Wording.names(backup.tables(), MAX_TABLES),
+                backup.sizeBytes().isPresent() ? Wording.size(backup.sizeBytes().getAsLong()) : Wording.NONE,
+                backup.increment()
+                        .map(known -> Wording.size(known.addedBytes()))
+                        .orElse(Wording.NONE),
+                backup.series().map(SeriesId::value).orElse(Wording.NONE),
+                shortRecipients(backup),
+                backup.lockedUntil().map(Wording::lock).orElse(Wording.NONE),
+                row.state());
     }
 
     private static String shortRecipients(BackupEntry backup) {
