@@ -1,4 +1,4 @@
-/** Reads what people type, and compares it with the names that they may mean. */
+/** Reads what people type, compares it with the names that they may mean, and shortens what they read. */
 @NullMarked
 package dev.outrigger.text;
 

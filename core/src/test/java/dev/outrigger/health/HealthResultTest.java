@@ -41,9 +41,9 @@ class HealthResultTest {
 
     @Test
     void textIsBounded() {
-        HealthResult result = HealthResult.unhealthy("x".repeat(100_000));
+        HealthResult result = HealthResult.unhealthy("x".repeat(100_000) + "!");
 
-        assertThat(result.message().orElseThrow()).hasSize(1_025).endsWith("…");
+        assertThat(result.message().orElseThrow()).hasSize(1_024).contains("…").endsWith("!");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.text.Excerpt;
 import java.net.URI;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -28,12 +29,12 @@ public record MemberProblem(String reason, String message, String action, String
     private static final int MAX_PROBLEMS = 5;
     private static final int MAX_LENGTH = 300;
 
-    /** Shortens texts that are too long to be sent every two seconds, and leaves out a link that is a script. */
+    /** Shortens texts that are too long to be sent every two seconds, and leaves out a link that is too long or a script. */
     public MemberProblem {
-        reason = shorten(reason);
-        message = shorten(message);
-        action = shorten(action);
-        link = link.isEmpty() || DetailSanitizer.isScript(link) ? "" : shorten(link);
+        reason = Excerpt.of(reason, MAX_LENGTH);
+        message = Excerpt.of(message, MAX_LENGTH);
+        action = Excerpt.of(action, MAX_LENGTH);
+        link = link.length() > MAX_LENGTH || DetailSanitizer.isScript(link) ? "" : link;
     }
 
     /** Creates a problem of which it is not known when it began. */
@@ -51,10 +52,6 @@ public record MemberProblem(String reason, String message, String action, String
     /** Returns this problem with another beginning. */
     public MemberProblem withSince(Optional<Since> newSince) {
         return new MemberProblem(reason, message, action, link, newSince);
-    }
-
-    private static String shorten(String text) {
-        return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) : text;
     }
 
     /** Returns a problem that the sidecar itself knows. */

@@ -6,6 +6,7 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.text.Excerpt;
 import java.util.Optional;
 
 /**
@@ -42,7 +43,7 @@ public record MemberSummary(
     /** Shortens the message. */
     public MemberSummary {
         requireNonNull(shards, "shards");
-        message = message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) : message;
+        message = Excerpt.of(message, MAX_MESSAGE_LENGTH);
     }
 
     /** Tells whether only shards make the member degraded, which may be the fault of another one. */

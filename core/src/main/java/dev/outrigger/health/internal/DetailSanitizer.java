@@ -1,5 +1,6 @@
 package dev.outrigger.health.internal;
 
+import dev.outrigger.text.Excerpt;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class DetailSanitizer {
     private int depth;
 
     public static String truncate(String value) {
-        return value.length() <= MAX_TEXT_LENGTH ? value : value.substring(0, MAX_TEXT_LENGTH) + "…";
+        return Excerpt.of(value, MAX_TEXT_LENGTH);
     }
 
     /** Tells whether a browser would run a link as code. It skips spaces and control characters before it reads the scheme. */

@@ -2,7 +2,7 @@ package dev.outrigger.task.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Checks and truncates texts with a maximum length. */
+/** Checks the length of texts. */
 public final class BoundedText {
 
     private BoundedText() {}
@@ -16,10 +16,5 @@ public final class BoundedText {
                     name + ": " + bytes + " bytes or more (expected: at most " + maxBytes + ")");
         }
         return text;
-    }
-
-    /** Returns the text, truncated if it has more characters than the maximum. */
-    public static String truncate(String text, int maxChars) {
-        return text.length() <= maxChars ? text : text.substring(0, maxChars - 1) + "…";
     }
 }

@@ -6,6 +6,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import java.net.URI;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +31,11 @@ final class ScriptLinkTest {
         assertThat(HealthResult.degraded("slow").withLink(URI.create(link)).link())
                 .hasValue(URI.create(link));
         assertThat(received(link).link()).isEqualTo(link);
+    }
+
+    @Test
+    void aLinkThatIsTooLongIsLeftOutBecauseAPartOfItLeadsElsewhere() {
+        assertThat(received("https://wiki.example/" + "x".repeat(300)).link()).isEmpty();
     }
 
     private static MemberProblem received(String link) {

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.cluster;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.text.Excerpt;
 import java.io.IOException;
 import java.net.URI;
 
@@ -31,7 +32,8 @@ public interface PeerClient {
      */
     record Response(int status, byte[] body) {
 
-        private static final int MAX_ERROR_CHARS = 200;
+        /** With the name of the member, it fits into the last error of a job. */
+        private static final int MAX_ERROR_CHARS = 900;
 
         /**
          * Parses the body as a JSON object.
@@ -49,8 +51,7 @@ public interface PeerClient {
         /** Returns the peer's error message, for people, or the status code if there is none. */
         public String error() {
             try {
-                String error = json().optionalString("error").orElse("answered " + status);
-                return error.length() > MAX_ERROR_CHARS ? error.substring(0, MAX_ERROR_CHARS) : error;
+                return Excerpt.of(json().optionalString("error").orElse("answered " + status), MAX_ERROR_CHARS);
             } catch (IOException | JsonFormatException e) {
                 return "answered " + status;
             }

@@ -13,6 +13,7 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.text.EditDistance;
+import dev.outrigger.text.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -137,7 +138,7 @@ record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
     }
 
     private static String ignored(String name, String kind) {
-        return name.substring(0, Math.min(name.length(), MAX_NAME_CHARS)) + ": unknown " + kind + ", ignored";
+        return Excerpt.of(name, MAX_NAME_CHARS) + ": unknown " + kind + ", ignored";
     }
 
     /** Tells whether a deletion or a garbage collection only counts. */

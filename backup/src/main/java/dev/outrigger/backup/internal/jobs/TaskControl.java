@@ -10,6 +10,7 @@ import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskLeaseLostException;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskStopException;
+import dev.outrigger.text.Excerpt;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -105,9 +106,9 @@ public final class TaskControl implements JobControl {
         report(() -> progress.remaining(bytes, shards));
     }
 
-    /** Returns the beginning of a phase's name that fits into the progress of a task. */
+    /** Returns as much of a phase's name as fits into the progress of a task. */
     public static String shortenPhase(String name) {
-        return name.length() > MAX_PHASE ? name.substring(0, MAX_PHASE) : name;
+        return Excerpt.of(name, MAX_PHASE);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.text.Excerpt;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,10 +124,7 @@ public record RestorePlan(
     RestorePlan aborted(String reason) {
         // Each table has the reason, and the plan store of a host may take only a MiB.
         int most = Math.max(MIN_REASON_CHARS, MAX_REASONS_CHARS / Math.max(1, tables.size()));
-        String bounded = reason.codePoints()
-                .limit(most)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+        String bounded = Excerpt.of(reason, most);
         return withTables(table -> table.failed(bounded));
     }
 

@@ -9,6 +9,7 @@ import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskQueueClosingException;
 import dev.outrigger.task.TaskState;
 import dev.outrigger.task.internal.BoundedText;
+import dev.outrigger.text.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -97,8 +98,7 @@ final class TaskAttempt implements TaskContext {
     @Override
     public void log(String line) {
         requireLease();
-        index.eventLogs()
-                .publishLine(currentTask(), index.clock().instant(), BoundedText.truncate(line, MAX_LINE_CHARS));
+        index.eventLogs().publishLine(currentTask(), index.clock().instant(), Excerpt.of(line, MAX_LINE_CHARS));
     }
 
     @Override

@@ -7,7 +7,7 @@ import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
-import dev.outrigger.task.internal.BoundedText;
+import dev.outrigger.text.Excerpt;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -143,6 +143,6 @@ final class TaskTransitions {
     }
 
     private static Optional<String> error(String text) {
-        return Optional.of(BoundedText.truncate(text, MAX_ERROR_CHARS));
+        return Optional.of(Excerpt.of(text, MAX_ERROR_CHARS));
     }
 }

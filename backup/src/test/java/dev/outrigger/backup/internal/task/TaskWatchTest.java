@@ -201,6 +201,6 @@ class TaskWatchTest {
         Task task = manual.enqueue("job", "");
         watch(task);
         manual.tick();
-        assertThat(received).contains("log " + "x".repeat(499) + "…");
+        assertThat(received).contains("log " + "x".repeat(250) + "…" + "x".repeat(249));
     }
 }

@@ -167,9 +167,10 @@ class ArchitectureTest {
             shard.internal: backup.internal.manifest backup.spi cluster cluster.internal ops.cluster ops.health
             task: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.jobs \
                 backup.internal.metrics backup.internal.node backup.internal.schedule backup.internal.task
-            task.internal: backup.internal.cluster.restore backup.internal.task task
-            text: backup backup.internal.http file http.auth http.internal json netty netty.internal.tls ops.admin ops.cluster ops.health \
-                secrets settings
+            task.internal: backup.internal.task task
+            text: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.jobs \
+                backup.internal.restore backup.internal.task cluster.internal file health.internal http.auth http.internal json netty \
+                netty.internal.tls ops.admin ops.cluster ops.health secrets settings
             """;
 
     /** The tool is a program, so the rules for the library do not apply to it. It has this one instead. */

@@ -12,7 +12,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.internal.BoundedText;
+import dev.outrigger.text.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,7 +35,7 @@ final class RestoreWorkers {
 
     private static final Log LOG = Log.of("outrigger.backup");
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
-    private static final int MAX_OBSTACLE_CHARS = 500;
+    private static final int MAX_OBSTACLE_CHARS = 900;
 
     private final Executor staging;
     private final Executor others;
@@ -188,7 +188,7 @@ final class RestoreWorkers {
                 Thread.interrupted();
                 backOff(key);
                 if (kind != Kind.ABORT) { // Nobody waits for that.
-                    obstacles.put(key.restore(), BoundedText.truncate(describe(e), MAX_OBSTACLE_CHARS));
+                    obstacles.put(key.restore(), Excerpt.of(describe(e), MAX_OBSTACLE_CHARS));
                 }
                 LOG.warn("Restore {}: {} of {} failed; trying again", key.restore(), kind, key.table(), e);
             } finally {
