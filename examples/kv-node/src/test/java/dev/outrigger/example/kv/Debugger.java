@@ -3,6 +3,7 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.jdi.Bootstrap;
+import com.sun.jdi.Method;
 import com.sun.jdi.VMDisconnectedException;
 import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
@@ -14,6 +15,7 @@ import com.sun.jdi.request.BreakpointRequest;
 import com.sun.jdi.request.EventRequest;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -72,12 +74,12 @@ final class Debugger implements AutoCloseable {
     }
 
     private BreakpointRequest entry(String type, String method) {
+        List<Method> methods = machine.classesByName(type).stream()
+                .flatMap(loaded -> loaded.methodsByName(method).stream())
+                .toList();
+        assertThat(methods).as("%s.%s in the loaded classes", type, method).isNotEmpty();
         return machine.eventRequestManager()
-                .createBreakpointRequest(machine.classesByName(type)
-                        .get(0)
-                        .methodsByName(method)
-                        .get(0)
-                        .location());
+                .createBreakpointRequest(methods.get(0).location());
     }
 
     @Override

@@ -26,7 +26,7 @@ final class PausedWriterTest {
 
     /** Each of the two tables has eight shards. */
     @ParameterizedTest(name = "at call {2} of {0}.{1}")
-    @CsvSource({"ShardBackup, write, 12", "BackupAttempt, commit, 1"})
+    @CsvSource({"ShardBackup, writeArchive, 12", "BackupAttempt, commit, 1"})
     void aWriterThatContinuesTooLateTakesNoFileFromTheBackup(String type, String method, int calls) throws Exception {
         DirectoryLocation location = new DirectoryLocation(Files.createDirectory(directory.resolve("location")));
         Path volume = Files.createDirectory(directory.resolve("first"));
