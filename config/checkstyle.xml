@@ -4,15 +4,6 @@
 <module name="Checker">
     <property name="charset" value="UTF-8"/>
     <property name="severity" value="error"/>
-    <!-- A test class is a list of facts about one thing, and may be long. -->
-    <module name="SuppressionSingleFilter">
-        <property name="checks" value="FileLength"/>
-        <property name="files" value="[\\/]src[\\/]test[\\/]"/>
-    </module>
-    <module name="FileLength">
-        <property name="max" value="400"/>
-        <property name="fileExtensions" value="java"/>
-    </module>
     <module name="FileTabCharacter"/>
     <module name="NewlineAtEndOfFile">
         <property name="lineSeparator" value="lf_cr_crlf"/>

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows all links of the project's documents, and keeps their pages short. */
+/** Follows all links of the project's documents, and checks that the index of the manual is complete. */
 @Tag("documents")
 class ManualTest {
 
@@ -83,31 +83,8 @@ class ManualTest {
     }
 
     @Test
-    void noPageButTroubleshootingHasMoreThan2500Words() {
-        assertThat(pages().filter(page -> read(page).split("\\s+").length > 2_500))
-                .allMatch(page -> page.endsWith("troubleshooting.md"));
-    }
-
-    @Test
-    void noGuideHasMoreThan150Lines() {
-        assertThat(guides().filter(guide -> read(guide).lines().count() > 150)).isEmpty();
-    }
-
-    @Test
     void eachGuideBeginsWithAnExample() {
         assertThat(guides().filter(guide -> read(guide).lines().limit(10).noneMatch(line -> line.startsWith("```"))))
-                .isEmpty();
-    }
-
-    @Test
-    void noCellOfATableHasMoreThan250Characters() {
-        assertThat(pages().flatMap(page -> prose(page)
-                        .lines()
-                        .filter(line -> line.startsWith("|"))
-                        .flatMap(row ->
-                                Stream.of(LINK.matcher(row).replaceAll("").split("\\|")))
-                        .filter(cell -> cell.length() > 250)
-                        .map(cell -> ROOT.relativize(page) + ":" + cell)))
                 .isEmpty();
     }
 

@@ -1,4 +1,4 @@
-/** A store of logs that gets the sidecar and backups in 30 lines. */
+/** A store of logs that gets the sidecar and backups with one method. */
 @NullMarked
 package dev.outrigger.example.log;
 

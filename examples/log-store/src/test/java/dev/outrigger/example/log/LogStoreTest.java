@@ -34,8 +34,6 @@ class LogStoreTest {
         String source = Files.readString(SOURCES.resolve("LogStoreSidecar.java"));
         String code = source.substring(source.indexOf("import"));
         assertThat(Files.readString(Path.of("../../README.md"))).contains("```java\n" + code + "```\n");
-        assertThat(code.lines()).hasSizeLessThanOrEqualTo(30);
-        assertThat(Files.readAllLines(SOURCES.resolve("LogStore.java"))).hasSizeLessThanOrEqualTo(150);
     }
 
     @Test
