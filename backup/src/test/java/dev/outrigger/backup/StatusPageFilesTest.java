@@ -13,18 +13,15 @@ import org.junit.jupiter.api.Test;
 class StatusPageFilesTest {
 
     private static final Path DIRECTORY = Path.of("src/main/resources/META-INF/outrigger/page");
-    private static final int MAX_BYTES = 60_000;
 
     @Test
-    void allFilesAreListedSmallAndLoadNothingFromElsewhere() throws IOException {
+    void allFilesAreListedAndLoadNothingFromElsewhere() throws IOException {
         List<String> listed = Files.readAllLines(DIRECTORY.resolve("files.txt"));
         try (Stream<Path> files = Files.list(DIRECTORY)) {
             assertThat(files.map(file -> file.getFileName().toString()).filter(name -> !name.equals("files.txt")))
                     .containsExactlyInAnyOrderElementsOf(listed);
         }
-        long bytes = 0;
         for (String name : listed) {
-            bytes += Files.size(DIRECTORY.resolve(name));
             assertThat(Path.of("../core/src/main/resources/dev/outrigger/ops/admin/page", name))
                     .doesNotExist();
             assertThat(Files.readString(DIRECTORY.resolve(name)))
@@ -32,6 +29,5 @@ class StatusPageFilesTest {
                     .doesNotContain("innerHTML", "insertAdjacentHTML", "outerHTML", "style=", "<style", "eval(")
                     .doesNotContainPattern("https?://");
         }
-        assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
     }
 }

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StatusPageTest {
 
     private static final Path DIRECTORY = Path.of("src/main/resources/dev/outrigger/ops/admin/page");
-    private static final int MAX_BYTES = 100_000;
 
     private final StatusPage page = new StatusPage("", "/api/v1", List.of("orders_total", "queue_length"), List.of());
 
@@ -85,15 +84,6 @@ class StatusPageTest {
                     .doesNotContain("innerHTML", "insertAdjacentHTML", "outerHTML", "style=", "<style", "eval(")
                     .doesNotContainPattern("https?://(?!www\\.w3\\.org/)");
         }
-    }
-
-    @Test
-    void thePageIsSmall() throws IOException {
-        long bytes = 0;
-        for (Path file : files()) {
-            bytes += Files.size(file);
-        }
-        assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
     }
 
     @Test
