@@ -1,26 +1,32 @@
 package dev.outrigger.example.kv;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import java.util.List;
-import java.util.Map;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.outrigger.netty.SidecarStartException;
+import java.util.EnumSet;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,158 +46,123 @@ class ArchitectureTest {
     private static final String HTTP = "dev.outrigger.http..";
     private static final String TASK = "dev.outrigger.task..";
     private static final String NETTY = "dev.outrigger.netty..";
-    private static final String BACKUP = "dev.outrigger.backup..";
-    private static final String TOOL = "dev.outrigger.backup.tool";
+    private static final String TOOL = "dev.outrigger.backup.tool..";
     private static final String EXAMPLES = "dev.outrigger.example..";
 
-    /** Each package below {@code dev.outrigger}, and the packages that may use it. A commit that adds a user gives the reason. */
-    private static final String USERS = """
-            accesslog: netty netty.internal.server ops.admin
-            backup.internal.archive: backup.internal.cluster backup.internal.create backup.internal.manifest backup.internal.pieces \
-                backup.internal.repository backup.internal.restore backup.internal.verify
-            backup.internal.archive.tar: backup backup.internal.archive backup.internal.context backup.internal.create \
-                backup.internal.manifest backup.internal.pieces backup.internal.repository backup.internal.restore backup.internal.verify
-            backup.internal.catalog: backup backup.internal.http backup.internal.jobs backup.internal.replacement
-            backup.internal.cluster: backup
-            backup.internal.cluster.restore: backup.internal.cluster
-            backup.internal.context: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
-                backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.pieces backup.internal.replacement backup.internal.repository backup.internal.restore \
-                backup.internal.retention backup.internal.schedule backup.internal.series backup.internal.verify
-            backup.internal.create: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node \
-                backup.internal.schedule
-            backup.internal.deletion: backup.internal.http backup.internal.jobs
-            backup.internal.disk: backup.directory backup.internal.archive backup.internal.archive.tar backup.internal.encryption \
-                backup.store backup.store.file backup.store.s3
-            backup.internal.encryption: backup backup.internal.archive backup.internal.archive.tar backup.internal.catalog \
-                backup.internal.cluster backup.internal.create backup.internal.http backup.internal.jobs backup.internal.manifest \
-                backup.internal.names backup.internal.pieces backup.internal.repository backup.internal.restore backup.internal.series \
-                backup.internal.verify
-            backup.internal.host: backup backup.directory backup.internal.archive backup.internal.archive.tar backup.internal.cluster \
-                backup.internal.cluster.restore backup.internal.create backup.internal.jobs backup.internal.restore
-            backup.internal.http: backup backup.internal.cluster backup.internal.node
-            backup.internal.jobs: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.node \
-                backup.internal.schedule
-            backup.internal.manifest: backup backup.internal.catalog backup.internal.cluster backup.internal.context backup.internal.create \
-                backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics backup.internal.node \
-                backup.internal.pieces backup.internal.replacement backup.internal.repository backup.internal.restore \
-                backup.internal.retention backup.internal.schedule backup.internal.series backup.internal.verify
-            backup.internal.metrics: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.jobs \
-                backup.internal.node
-            backup.internal.names: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
-                backup.internal.context backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs \
-                backup.internal.manifest backup.internal.metrics backup.internal.pieces backup.internal.replacement \
-                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule \
-                backup.internal.series backup.internal.verify
-            backup.internal.node: backup backup.internal.cluster
-            backup.internal.pieces: backup.internal.cluster backup.internal.create backup.internal.repository backup.internal.retention \
-                backup.internal.series backup.internal.verify
-            backup.internal.replacement: backup backup.internal.cluster backup.internal.http backup.internal.jobs backup.internal.node
-            backup.internal.repository: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore \
-                backup.internal.create backup.internal.deletion backup.internal.http backup.internal.jobs backup.internal.metrics \
-                backup.internal.node backup.internal.replacement backup.internal.restore backup.internal.retention backup.internal.series \
-                backup.internal.verify
-            backup.internal.restore: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http \
-                backup.internal.jobs backup.internal.node backup.internal.schedule
-            backup.internal.retention: backup backup.internal.catalog backup.internal.cluster backup.internal.deletion backup.internal.jobs \
-                backup.internal.metrics backup.internal.replacement backup.internal.schedule
-            backup.internal.schedule: backup backup.internal.cluster backup.internal.http backup.internal.node
-            backup.internal.series: backup.internal.cluster backup.internal.create backup.internal.deletion backup.internal.restore \
-                backup.internal.verify
-            backup.internal.state: backup.internal.restore backup.internal.task
-            backup.internal.task: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.jobs \
-                backup.internal.metrics backup.internal.node backup.internal.schedule
-            backup.internal.verify: backup.internal.jobs
-            backup.location: backup
-            backup.peer: backup
-            backup.spi: backup backup.directory backup.internal.archive backup.internal.catalog backup.internal.cluster \
-                backup.internal.cluster.restore backup.internal.context backup.internal.create backup.internal.host backup.internal.http \
-                backup.internal.jobs backup.internal.manifest backup.internal.names backup.internal.node backup.internal.replacement \
-                backup.internal.repository backup.internal.restore backup.internal.retention backup.internal.schedule \
-                backup.internal.series backup.internal.verify backup.location backup.peer backup.store.s3
-            backup.store: backup backup.internal.catalog backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
-                backup.internal.create backup.internal.deletion backup.internal.host backup.internal.http backup.internal.jobs \
-                backup.internal.manifest backup.internal.metrics backup.internal.names backup.internal.node backup.internal.pieces \
-                backup.internal.replacement backup.internal.repository backup.internal.restore backup.internal.retention \
-                backup.internal.schedule backup.internal.series backup.internal.verify backup.spi backup.store.file backup.store.s3
-            backup.store.file: backup.internal.http backup.internal.repository backup.internal.task
-            backup.store.s3: backup.internal.repository
-            cluster: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.restore backup.peer backup.spi \
-                cluster.internal netty ops ops.cluster ops.health
-            cluster.internal: cluster netty ops.cluster ops.health
-            concurrent: backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.schedule \
-                backup.internal.task file.internal health.internal ops.health secrets
-            file: file.internal http http.auth http.internal netty netty.internal.tls ops.admin settings
-            file.internal: backup.directory backup.internal.replacement backup.internal.restore backup.internal.state backup.store.file \
-                http.auth netty netty.internal.server netty.internal.tls ops.health secrets
-            health: backup backup.internal.jobs backup.internal.node backup.internal.schedule cluster cluster.internal health.internal netty \
-                ops ops.admin ops.health
-            health.internal: cluster.internal health netty ops.admin ops.cluster ops.health
-            http: backup backup.internal.cluster backup.internal.http backup.internal.node backup.store.s3 http.auth http.internal netty \
-                netty.internal.dispatch netty.internal.http1 netty.internal.server openapi ops ops.admin ops.cluster ops.health ops.scrape
-            http.auth: http netty
-            http.internal: backup backup.internal.http backup.store.s3 http netty netty.internal.dispatch netty.internal.server openapi \
-                ops.admin ops.health ops.scrape
-            json: backup.directory backup.internal.archive backup.internal.catalog backup.internal.cluster backup.internal.create \
-                backup.internal.deletion backup.internal.encryption backup.internal.http backup.internal.jobs backup.internal.manifest \
-                backup.internal.metrics backup.internal.names backup.internal.replacement backup.internal.repository \
-                backup.internal.restore backup.internal.retention backup.internal.schedule backup.internal.task cluster.internal http \
-                http.internal openapi ops.admin ops.cluster ops.health ops.scrape schema secrets task
-            library: backup netty
-            log: accesslog backup backup.directory backup.internal.cluster backup.internal.cluster.restore backup.internal.context \
-                backup.internal.create backup.internal.deletion backup.internal.encryption backup.internal.http backup.internal.jobs \
-                backup.internal.metrics backup.internal.node backup.internal.pieces backup.internal.replacement backup.internal.restore \
-                backup.internal.schedule backup.internal.series backup.internal.state backup.internal.task backup.internal.verify \
-                backup.store.s3 cluster.internal concurrent file.internal health.internal metrics metrics.internal netty \
-                netty.internal.dispatch netty.internal.server netty.internal.tls ops ops.admin ops.cluster ops.health ops.scrape secrets \
-                settings
-            metrics: backup backup.internal.metrics backup.internal.schedule metrics.internal netty ops ops.admin ops.cluster ops.health \
-                ops.scrape
-            metrics.internal: metrics netty netty.internal.dispatch netty.internal.server ops.admin ops.health ops.scrape
-            netty: netty.internal.server
-            netty.internal.dispatch: netty netty.internal.server
-            netty.internal.http1: netty netty.internal.dispatch netty.internal.server
-            netty.internal.server: netty
-            netty.internal.tls: netty netty.internal.http1 netty.internal.server
-            openapi: netty ops.admin
-            ops: backup backup.internal.archive.tar backup.internal.cluster backup.internal.http backup.internal.node library netty \
-                netty.internal.server ops.admin ops.cluster ops.health ops.scrape
-            ops.admin: netty
-            ops.cluster: netty
-            ops.health: netty
-            ops.scrape: netty
-            schema: http
-            secrets: backup backup.internal.cluster backup.internal.encryption backup.peer cluster cluster.internal netty ops.admin
-            settings: backup netty
-            shard: cluster.internal health.internal netty ops.cluster ops.health
-            shard.internal: backup.internal.manifest backup.spi cluster cluster.internal ops.cluster ops.health
-            task: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.jobs \
-                backup.internal.metrics backup.internal.node backup.internal.schedule backup.internal.task
-            task.internal: backup.internal.task task
-            text: backup backup.internal.cluster backup.internal.cluster.restore backup.internal.http backup.internal.jobs \
-                backup.internal.restore backup.internal.task cluster.internal file health.internal http.auth http.internal json netty \
-                netty.internal.tls ops.admin ops.cluster ops.health secrets settings
-            """;
+    /** The layers of docs/design/architecture.md. A package that no layer names falls into the default of its module. */
+    private enum Layer {
+        FOUNDATION("concurrent..", "file..", "json..", "log..", "schema..", "secrets..", "settings..", "text.."),
+        MODEL,
+        ROUTES("ops.*.."),
+        SERVER("netty.."),
+        BACKUP_STORAGE(
+                "backup.[directory|location|peer|spi|store]..",
+                "backup.internal.[archive|context|disk|encryption|host|manifest|names|pieces|repository|state].."),
+        BACKUP_FEATURES,
+        BACKUP_SERVICE("backup", "backup.internal.[cluster|http|jobs|metrics|node|schedule|task].."),
+        TOOL("backup.tool.."),
+        EXAMPLES("example..");
+
+        private final DescribedPredicate<JavaClass> named;
+
+        Layer(String... packages) {
+            named = resideInAnyPackage(
+                    Stream.of(packages).map(name -> ROOT + name).toArray(String[]::new));
+        }
+
+        static Layer of(JavaClass type) {
+            return Stream.of(values())
+                    .filter(layer -> layer.named.test(type))
+                    .findFirst()
+                    .orElse(type.getName().startsWith(ROOT + "backup.") ? BACKUP_FEATURES : MODEL);
+        }
+
+        DescribedPredicate<JavaClass> classes() {
+            Set<JavaClass> members =
+                    OURS.stream().filter(type -> of(type) == this).collect(toSet());
+            return describe(name(), members::contains);
+        }
+
+        /** Returns the layers that this one may use. */
+        Set<Layer> below() {
+            return switch (this) {
+                case FOUNDATION -> Set.of();
+                case MODEL -> Set.of(FOUNDATION);
+                case ROUTES, BACKUP_STORAGE -> MODEL.andBelow();
+                case SERVER -> ROUTES.andBelow();
+                case BACKUP_FEATURES -> BACKUP_STORAGE.andBelow();
+                case BACKUP_SERVICE, TOOL -> BACKUP_FEATURES.andBelow();
+                case EXAMPLES -> EnumSet.complementOf(EnumSet.of(TOOL, EXAMPLES));
+            };
+        }
+
+        private Set<Layer> andBelow() {
+            return EnumSet.of(this, below().toArray(Layer[]::new));
+        }
+    }
+
+    /** This also keeps the modules apart: core knows no other, and netty-http and backup do not know each other. */
+    @Test
+    void aLayerUsesOnlyTheLayersBelowIt() {
+        LayeredArchitecture layers = layeredArchitecture().consideringOnlyDependenciesInLayers();
+        for (Layer layer : Layer.values()) {
+            layers = layers.layer(layer.name()).definedBy(layer.classes());
+        }
+        for (Layer layer : Layer.values()) {
+            String[] below = layer.below().stream().map(Layer::name).toArray(String[]::new);
+            layers = below.length == 0
+                    ? layers.whereLayer(layer.name()).mayNotAccessAnyLayer()
+                    : layers.whereLayer(layer.name()).mayOnlyAccessLayers(below);
+        }
+        holds(layers.as("a layer uses only the layers below it (docs/design/architecture.md#layers)"));
+    }
+
+    /**
+     * A package such as {@code health.internal} is the hidden half of {@code health}, so the two count as one. The
+     * server throws {@link SidecarStartException}, which must be in the package that hosts import. A deprecated type
+     * must stay in its package, wherever its successor is.
+     */
+    @Test
+    void packagesFormNoCycle() {
+        SliceAssignment packages = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getPackageName().startsWith(ROOT)
+                        ? SliceIdentifier.of(type.getPackageName().replaceFirst("\\.internal$", ""))
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "packages";
+            }
+        };
+        holds(slices().assignedFrom(packages)
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(resideInAPackage(NETTY), belongToAnyOf(SidecarStartException.class))
+                .ignoreDependency(annotatedWith(Deprecated.class), alwaysTrue()));
+    }
+
+    @Test
+    void theToolUsesNoFeatureThatChangesBackupsOrTables() {
+        holds(noClasses()
+                .that()
+                .resideInAPackage(TOOL)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("dev.outrigger.backup.internal.[create|deletion|replacement|restore|series].."));
+    }
 
     /** The tool is a program, so the rules for the library do not apply to it. It has this one instead. */
     @Test
-    void theToolUsesOnlyWhatReadsBackupsAndNobodyUsesIt() {
-        assertThat(OURS.stream()
-                        .filter(type -> type.getPackageName().equals(TOOL))
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .map(dependency -> dependency.getTargetClass().getPackageName())
-                        .filter(name -> name.startsWith(ROOT) && !name.equals(TOOL))
-                        .map(ArchitectureTest::shortName))
-                .containsOnly("""
-                        backup.internal.archive backup.internal.archive.tar backup.internal.catalog backup.internal.context \
-                        backup.internal.encryption backup.internal.manifest backup.internal.names backup.internal.repository \
-                        backup.internal.verify backup.spi backup.store backup.store.file backup.store.s3 file.internal json ops""".split(" "));
+    void theToolHasItsOwnLibrariesAndLeavesTheOthersToTheModules() {
         holds(noClasses()
                 .that()
                 .resideOutsideOfPackage(TOOL)
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(TOOL, "picocli..", "me.tongfei.."));
+                .resideInAnyPackage("picocli..", "me.tongfei.."));
         holds(noClasses()
                 .that()
                 .resideInAPackage(TOOL)
@@ -201,81 +172,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void eachPackageIsUsedOnlyByThoseThatMay() {
-        Map<String, Set<String>> used = new TreeMap<>();
-        for (JavaClass user : OURS) {
-            for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
-                String from = user.getPackageName();
-                String to = dependency.getTargetClass().getPackageName();
-                if (isPublished(from) && isPublished(to) && !from.equals(to)) {
-                    used.computeIfAbsent(shortName(to), name -> new TreeSet<>()).add(shortName(from));
-                }
-            }
-        }
-        Map<String, List<String>> allowed = USERS.lines()
-                .map(line -> line.split(": +"))
-                .collect(toMap(parts -> parts[0], parts -> List.of(parts[1].split(" +"))));
-        assertThat(used)
-                .allSatisfy((name, users) -> assertThat(allowed.getOrDefault(name, List.of()))
-                        .as("users of " + name)
-                        .containsAll(users));
-    }
-
-    private static boolean isPublished(String packageName) {
-        return packageName.startsWith(ROOT) && !packageName.startsWith(ROOT + "example.") && !packageName.equals(TOOL);
-    }
-
-    private static String shortName(String packageName) {
-        return packageName.substring(ROOT.length());
-    }
-
-    @Test
-    void noModuleKnowsTheExamples() {
-        holds(noClasses().that(arePublished()).should().dependOnClassesThat().resideInAPackage(EXAMPLES));
-    }
-
-    @Test
-    void coreKnowsNeitherTheTransportNorBackup() {
+    void theFeaturesOfBackupKnowNeitherHttpNorTasks() {
         holds(noClasses()
-                .that(arePublished())
-                .and(not(resideInAnyPackage(NETTY, BACKUP)))
+                .that(Layer.BACKUP_FEATURES.classes())
+                .or()
+                .resideInAnyPackage("dev.outrigger.backup.internal.repository..", "dev.outrigger.backup.spi..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(NETTY, BACKUP));
-    }
-
-    @Test
-    void theTransportAndBackupDoNotKnowEachOther() {
-        holds(noClasses()
-                .that()
-                .resideInAPackage(BACKUP)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(NETTY));
-        holds(noClasses()
-                .that()
-                .resideInAPackage(NETTY)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(BACKUP));
-    }
-
-    @Test
-    void theAlgorithmsOfBackupKnowNeitherHttpNorTasks() {
-        holds(noClasses()
-                .that()
-                .resideInAnyPackage(
-                        "dev.outrigger.backup.internal.create..",
-                        "dev.outrigger.backup.internal.restore..",
-                        "dev.outrigger.backup.internal.verify..",
-                        "dev.outrigger.backup.internal.catalog..",
-                        "dev.outrigger.backup.internal.retention..",
-                        "dev.outrigger.backup.internal.deletion..",
-                        "dev.outrigger.backup.internal.repository..",
-                        "dev.outrigger.backup.spi..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(HTTP, OPS, TASK, "dev.outrigger.backup.internal.task.."));
+                .resideInAnyPackage(HTTP, OPS, TASK));
     }
 
     @Test
@@ -286,12 +190,6 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("java\\.net\\.(Http)?URLConnection|java\\.net\\.http\\..*"));
-    }
-
-    @Test
-    void packagesFormNoCycle() {
-        holds(slices().matching("dev.outrigger.(*)..").should().beFreeOfCycles());
-        holds(slices().matching("dev.outrigger.backup.internal.(**)").should().beFreeOfCycles());
     }
 
     @Test

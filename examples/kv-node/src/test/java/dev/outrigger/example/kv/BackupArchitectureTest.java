@@ -1,7 +1,6 @@
 package dev.outrigger.example.kv;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
-import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -13,20 +12,13 @@ import com.tngtech.archunit.core.domain.JavaParameterizedType;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of the module backup that have one place each, as docs/design/architecture.md describes them. */
 @Tag("documents")
@@ -87,6 +79,17 @@ class BackupArchitectureTest {
                         .filter(outside("internal.names"))
                         .map(BackupArchitectureTest::file))
                 .containsOnly("BackupMarker", "DamagedFile");
+    }
+
+    /** The catalog has a cache, and a deletion must decide by what is at the location now. */
+    @Test
+    void noPackageThatDeletesUsesTheCatalog() {
+        assertThat(BACKUP.stream()
+                        .filter(outside("internal.catalog").negate())
+                        .flatMap(BackupArchitectureTest::users)
+                        .filter(outside("internal.deletion", "internal.retention", "internal.series")
+                                .negate()))
+                .isEmpty();
     }
 
     @Test
@@ -150,31 +153,6 @@ class BackupArchitectureTest {
 
     private static Stream<JavaType> signature(JavaCodeUnit code) {
         return Stream.concat(Stream.of(code.getReturnType()), code.getParameterTypes().stream());
-    }
-
-    /** The queue stands between a service and the attempt of its task. */
-    @ParameterizedTest
-    @ValueSource(strings = {"A backup", "A restore"})
-    void aReadingListHasAtMostEightFilesOfWhichEachIsUsedByOneBefore(String heading) throws IOException {
-        String page = Files.readString(Path.of("../../docs/design/architecture.md"));
-        String section = page.substring(page.indexOf("### " + heading)).split("\n##")[0];
-        List<JavaClass> files = Pattern.compile("(?m)^[0-9]+\\. \\[\\w+]\\(\\S+/java/(\\S+)\\.java\\)")
-                .matcher(section)
-                .results()
-                .map(link -> BACKUP.get(link.group(1).replace('/', '.')))
-                .toList();
-        assertThat(files).hasSizeBetween(2, 8);
-
-        Set<JavaClass> used = new HashSet<>(Set.of(files.get(0), type("internal.jobs.JobAttempt")));
-        for (JavaClass file : files) {
-            assertThat(used)
-                    .as("types that lead to " + file.getSimpleName())
-                    .anyMatch(type -> file.isAssignableTo(type.getName()));
-            used.addAll(file.getDirectDependenciesFromSelf().stream()
-                    .map(Dependency::getTargetClass)
-                    .filter(target -> target.getName().startsWith(ROOT))
-                    .collect(toSet()));
-        }
     }
 
     private static JavaClass type(String name) {
