@@ -135,7 +135,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.roots = Set.copyOf(settings.roots);
         this.latest = new LatestBackups(policies, settings.clock, this::jobs);
 
-        Topology.Factory chosen = JobContexts.topology(settings);
+        Topology.Factory chosen = settings.topology();
         int hostWorkers = settings.hostTasks.values().stream()
                 .mapToInt(task -> task.options().concurrency())
                 .sum();

@@ -4,12 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.archive.tar.ZstdNativeLibrary;
+import dev.outrigger.backup.internal.cluster.ClusterMember;
+import dev.outrigger.backup.internal.cluster.Membership;
 import dev.outrigger.backup.internal.cluster.PeerClient;
+import dev.outrigger.backup.internal.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.SigningKey;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.node.SingleNode;
+import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -31,6 +36,7 @@ import dev.outrigger.task.TaskRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Configures {@link Backups}. Each method validates its arguments at once. Nothing is opened before {@link #open()}.
@@ -46,6 +53,9 @@ import java.util.function.Supplier;
  * <p>Used by one thread.
  */
 public final class BackupsBuilder {
+
+    /** The same rule as for the node id of a sidecar. */
+    private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
 
     /** More threads than cores compete for the CPU and its caches. */
     private static final int MAX_DEFAULT_PARALLEL_SHARDS = 4;
@@ -67,9 +77,9 @@ public final class BackupsBuilder {
     private final List<OperatorS3Settings> operatorS3 = new ArrayList<>();
     Optional<PlanStore> plans = Optional.empty();
     Optional<ShardPlacement> placement = Optional.empty();
-    PeerAccess peers = PeerAccess.of(PeerCredentials.none());
-    Optional<PeerClient> peerClient = Optional.empty();
-    Duration pollInterval = Duration.ofMillis(500);
+    private PeerAccess peers = PeerAccess.of(PeerCredentials.none());
+    private Optional<PeerClient> peerClient = Optional.empty();
+    private Duration pollInterval = Duration.ofMillis(500);
     TaskOptions taskOptions = TaskOptions.defaults();
     Optional<Repositories.StoreOpener> opener = Optional.empty();
     final BackupKeys keys = new BackupKeys();
@@ -83,7 +93,11 @@ public final class BackupsBuilder {
     LongSupplier nanoTime = System::nanoTime;
 
     BackupsBuilder(String nodeId, Product product, BackupSource source, RestoreTarget target, Path state) {
-        this.nodeId = BackupsValidation.requireNodeId(nodeId);
+        if (!NODE_ID.matcher(nodeId).matches()) {
+            throw new IllegalArgumentException(
+                    "node id: '" + nodeId + "' (expected: 1 to 128 visible ASCII characters)");
+        }
+        this.nodeId = nodeId;
         this.product = requireNonNull(product, "product");
         this.source = requireNonNull(source, "source");
         this.target = requireNonNull(target, "target");
@@ -285,6 +299,23 @@ public final class BackupsBuilder {
         placement = Optional.of(requireNonNull(newPlacement, "placement"));
         peers = requireNonNull(newPeers, "peers");
         return this;
+    }
+
+    /** Chooses between a node on its own and a member of a cluster. */
+    Topology.Factory topology() {
+        if (placement.isEmpty()) {
+            return (services, latest) -> new SingleNode(services);
+        }
+        PeerClient client = peerClient.orElseGet(() -> new PeerHttpClient(peers));
+        return new ClusterMember.Factory(new Membership(placement.get(), peers, client, pollInterval, steadyClock()));
+    }
+
+    /** Returns a clock that nobody can set: leases, deadlines and backoffs depend on it. */
+    private InstantSource steadyClock() {
+        LongSupplier nanos = nanoTime;
+        Instant start = clock.instant();
+        long startNanos = nanos.getAsLong();
+        return () -> start.plusNanos(nanos.getAsLong() - startNanos);
     }
 
     /**

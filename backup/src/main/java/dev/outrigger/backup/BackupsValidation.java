@@ -5,25 +5,13 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.log.Log;
-import java.util.regex.Pattern;
 
-/** Checks the node id of a {@link BackupsBuilder}, and what no single setter can: whether its settings fit together. */
+/** Checks what no single setter of a {@link BackupsBuilder} can: whether its settings fit together. */
 final class BackupsValidation {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** The same rule as for the node id of a sidecar. */
-    private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
-
     private BackupsValidation() {}
-
-    static String requireNodeId(String nodeId) {
-        if (!NODE_ID.matcher(nodeId).matches()) {
-            throw new IllegalArgumentException(
-                    "node id: '" + nodeId + "' (expected: 1 to 128 visible ASCII characters)");
-        }
-        return nodeId;
-    }
 
     /** Throws an {@link IllegalArgumentException} that names the first setting that does not fit. */
     static void check(BackupsBuilder settings) {

@@ -1,8 +1,5 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.cluster.ClusterMember;
-import dev.outrigger.backup.internal.cluster.Membership;
-import dev.outrigger.backup.internal.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
@@ -15,8 +12,6 @@ import dev.outrigger.backup.internal.jobs.RestoreGate;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.node.JobStores;
-import dev.outrigger.backup.internal.node.SingleNode;
-import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
 import dev.outrigger.backup.internal.replacement.Replacement;
 import dev.outrigger.backup.internal.repository.ObjectStores;
@@ -24,8 +19,6 @@ import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.store.Location;
 import java.security.SecureRandom;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.UUID;
@@ -87,24 +80,5 @@ final class JobContexts {
                 new RestoreGate(),
                 replacement,
                 settings.nanoTime);
-    }
-
-    /** Chooses between a node on its own and a member of a cluster. */
-    static Topology.Factory topology(BackupsBuilder settings) {
-        return settings.placement
-                .<Topology.Factory>map(placement -> new ClusterMember.Factory(new Membership(
-                        placement,
-                        settings.peers,
-                        settings.peerClient.orElseGet(() -> new PeerHttpClient(settings.peers)),
-                        settings.pollInterval,
-                        steadyClock(settings))))
-                .orElse((services, latest) -> new SingleNode(services));
-    }
-
-    /** Returns a clock that nobody can set: leases, deadlines and backoffs depend on it. */
-    private static InstantSource steadyClock(BackupsBuilder settings) {
-        Instant start = settings.clock.instant();
-        long startNanos = settings.nanoTime.getAsLong();
-        return () -> start.plusNanos(settings.nanoTime.getAsLong() - startNanos);
     }
 }

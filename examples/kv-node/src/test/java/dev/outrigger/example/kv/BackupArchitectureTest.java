@@ -113,7 +113,7 @@ class BackupArchitectureTest {
         assertThat(either.flatMap(BackupArchitectureTest::users)
                         .filter(outside("internal.cluster"))
                         .map(BackupArchitectureTest::file))
-                .containsOnly("BackupsBuilder", "JobContexts");
+                .containsOnly("BackupsBuilder");
         assertThat(users(type("spi.ShardPlacement"))
                         .filter(outside("internal.cluster"))
                         .map(BackupArchitectureTest::file))
