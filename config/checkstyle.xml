@@ -4,6 +4,16 @@
 <module name="Checker">
     <property name="charset" value="UTF-8"/>
     <property name="severity" value="error"/>
+    <!-- The formatter does not wrap Javadoc, and hosts read that of the builders in their IDE. -->
+    <module name="LineLength">
+        <property name="max" value="120"/>
+        <property name="fileExtensions" value="java"/>
+    </module>
+    <!-- So the limit holds only for the types of docs/reference/settings.md, and for Registrar, whose Javadoc a builder inherits. -->
+    <module name="SuppressionSingleFilter">
+        <property name="checks" value="LineLength"/>
+        <property name="files" value="^(?!.*[/\\]outrigger[/\\](netty.(OpsSidecarBuilder|Listener|Tls)|ops.Registrar|health.CheckOptions|cluster.(ConnectivityProbe|PeerCredentials)|http.Route|secrets.KeystoreBuilder|task.Task(Options|Request)|backup.(BackupsBuilder|directory.DirectoryTablesBuilder|spi.(BackupPolicy|PeerAccess|S3Settings)))\.java$)"/>
+    </module>
     <module name="FileTabCharacter"/>
     <module name="NewlineAtEndOfFile">
         <property name="lineSeparator" value="lf_cr_crlf"/>

@@ -48,9 +48,13 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Configures {@link Backups}. Each method validates its arguments at once. Nothing is opened before {@link #open()}.
+ * Configures and opens {@link Backups}. {@link Backups#builder} creates one.
  *
- * <p>Used by one thread.
+ * <p>At least one {@link #root} is required, and every other setting has a default. With the defaults, the node makes a
+ * backup only on request, neither signs nor encrypts it, and keeps it until an operator deletes it.
+ *
+ * <p>Each method checks its own arguments at once. {@link #open()} checks whether the settings fit together, and
+ * nothing is opened before that. No argument may be {@code null}. A builder is not thread-safe.
  */
 public final class BackupsBuilder {
 
@@ -105,11 +109,13 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Allows backups at a location and below it. At least one root is required.
+     * Allows backups at a location and below it. Requests for any other location are refused, so that a client cannot
+     * make the node read or write elsewhere. Each call adds a root. There is no default: {@link #open()} throws an
+     * {@link IllegalArgumentException} if there is no root.
      *
-     * @param location an existing directory as an absolute path or a {@code file:} URL, such as {@code path.toUri().toString()}, or
-     *     {@code s3://bucket/prefix}
-     * @throws IllegalArgumentException if it is malformed
+     * @param location an existing directory, as an absolute path or as a {@code file:} URL such as
+     *     {@code path.toUri().toString()}; or {@code s3://bucket/prefix}
+     * @throws IllegalArgumentException if the location is malformed
      */
     public BackupsBuilder root(String location) {
         roots.add(Location.parse(location));
@@ -117,8 +123,17 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Declares that this node writes no backups at a location and below it, for example since it restores those of another system. The check
-     * {@code backup-locations} then only reads there. This neither allows the location nor forbids a request.
+     * Declares that this node writes no backups at a location and below it, for example because it only restores the
+     * backups of another system. The check {@code backup-locations} then only reads there, and does not fail for lack
+     * of the permission to write. Each call adds a location.
+     *
+     * <p>Default: the check also tries to write.
+     *
+     * <p>This method neither allows the location, which {@link #root} does, nor forbids a request that writes there.
+     * {@link #open()} throws an {@link IllegalArgumentException} if a {@link #policy} schedules backups there.
+     *
+     * @param location written as for {@link #root}
+     * @throws IllegalArgumentException if the location is malformed
      */
     public BackupsBuilder onlyRead(String location) {
         onlyRead.add(Location.parse(location));
@@ -129,7 +144,19 @@ public final class BackupsBuilder {
         return onlyRead.stream().anyMatch(declared -> declared.contains(location));
     }
 
-    /** Applies settings from outside the code. Each replaces what was set before; a later {@link #s3} keeps those that it does not set itself. */
+    /**
+     * Applies settings from a map, a file or the environment, so that an operator can change the roots and the object
+     * store without a new build of the host.
+     *
+     * <p>Default: no such settings are read.
+     *
+     * <p>Each setting replaces what the host has set before this call, so call this method last to let the operator
+     * win. A later {@link #s3(S3Settings)} keeps those of the operator's values that it does not set itself. Settings
+     * of the sidecar are ignored here.
+     *
+     * @throws IllegalArgumentException if a value is blank or not valid, or if the result has both a KMS key and the
+     *     encryption {@code AES256}
+     */
     public BackupsBuilder settings(Settings settings) {
         settings.ifListed(Setting.BACKUP_ROOTS, locations -> replace(roots, locations));
         settings.ifListed(Setting.BACKUP_ONLY_READ, locations -> replace(onlyRead, locations));
@@ -146,8 +173,13 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Sets how to connect to an object store. Default: Amazon S3, with the region and credentials that the AWS SDK finds in the
-     * environment.
+     * Sets how to connect to the object store of all {@code s3://} locations. It is needed for a store other than
+     * Amazon S3, and for credentials that the host manages itself.
+     *
+     * <p>Default: Amazon S3, with the region and the credentials that the AWS SDK finds in the environment.
+     *
+     * @throws IllegalArgumentException if these settings and earlier {@linkplain #settings settings of the operator}
+     *     together have both a KMS key and the encryption {@code AES256}
      */
     public BackupsBuilder s3(S3Settings settings) {
         s3 = requireNonNull(settings, "settings");
@@ -157,34 +189,63 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Signs every backup with a key, and restores only backups that are signed with it. Default: no signatures.
+     * Signs every new backup with a key, and restores only backups that are signed with it. Somebody who can write to
+     * the location, but does not have the key, then cannot make the node restore forged data. Keep a copy of the key
+     * outside the node, since a replacement node needs it.
      *
-     * @param secret at least 16 bytes; copied
-     * @throws IllegalArgumentException if it is shorter
+     * <p>Default: backups are not signed.
+     *
+     * @param secret at least 16 bytes. They are copied, so the caller may clear the array
+     * @throws IllegalArgumentException if the secret is shorter
      */
     public BackupsBuilder signingKey(byte[] secret) {
         keys.signingKey = Optional.of(SigningKey.of(secret));
         return this;
     }
 
-    /** Also accepts backups that are signed with another key, so that the {@link #signingKey} can change. May be called for several keys. */
+    /**
+     * Also accepts backups that are signed with another key, so that the {@link #signingKey} can change while older
+     * backups are still needed. Each call adds a key.
+     *
+     * <p>Default: only the signing key is accepted.
+     *
+     * <p>{@link #open()} throws an {@link IllegalArgumentException} if there is no signing key.
+     *
+     * @param secret at least 16 bytes. They are copied, so the caller may clear the array
+     * @throws IllegalArgumentException if the secret is shorter
+     */
     public BackupsBuilder acceptSigningKey(byte[] secret) {
         keys.alsoAccepted.add(SigningKey.of(secret));
         return this;
     }
 
-    /** Also restores unsigned backups. Useful for some time after a {@link #signingKey} was introduced. Has no effect without one. */
+    /**
+     * Also restores backups that have no signature. Use this after a {@link #signingKey} was introduced, and only until
+     * the older backups are gone: as long as it is set, a forged backup needs no signature either. Without a signing
+     * key it has no effect.
+     *
+     * <p>Default: a node with a signing key refuses unsigned backups.
+     */
     public BackupsBuilder acceptUnsigned() {
         keys.unsignedAccepted = true;
         return this;
     }
 
     /**
-     * Encrypts new backups on this node, so that each of these keys opens them. Needs a {@link #signingKey}, and the library jagged. Replaces
-     * the recipients of an earlier call. Default: no encryption.
+     * Encrypts new backups on this node, before they reach the location. The private key of any one recipient decrypts
+     * them. The node needs no private key to make backups, only to {@linkplain #decryptWith read} them. Replaces the
+     * recipients of an earlier call.
      *
-     * @param recipients 1 to 16 public keys {@code age1…}; each may also be the text of a file with such keys
-     * @throws IllegalArgumentException if there are none, or one is malformed
+     * <p>Default: backups are not encrypted.
+     *
+     * <p>Encryption needs a {@link #signingKey}, because anybody who knows a public key can encrypt to it.
+     * {@link #open()} throws an {@link IllegalArgumentException} if there is no signing key, or if a recipient has a
+     * wrong checksum. It throws an {@link dev.outrigger.ops.UnsupportedLibraryException} if the library jagged is
+     * missing.
+     *
+     * @param recipients 1 to 16 public keys of age, which begin with {@code age1}. An argument may also be the text of
+     *     a file with one such key in each line
+     * @throws IllegalArgumentException if there is no key, there are more than 16, or one is malformed
      */
     public BackupsBuilder encryptTo(String... recipients) {
         keys.recipients = Recipients.parse(recipients);
@@ -192,10 +253,17 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Sets the private keys that open encrypted backups. Default: none; the node cannot restore or rehearse those.
+     * Sets the source of the private keys that decrypt backups. The node asks it each time, so keys can come and go
+     * without a restart.
      *
-     * @param keyFile returns the text of a file of {@code age-keygen}, or of several. Called by {@link #open()}, and by any thread for jobs
-     *     and for lists of encrypted backups, which wait for it. If it throws, the node has no key for now
+     * <p>Default: the node has no private key, and can neither restore nor rehearse encrypted backups.
+     *
+     * <p>{@link #open()} throws an {@link IllegalArgumentException} if a key is malformed, and an
+     * {@link dev.outrigger.ops.UnsupportedLibraryException} if the library jagged is missing.
+     *
+     * @param keyFile returns the text of one or more files of {@code age-keygen}. It is called by {@link #open()}, and
+     *     later by any thread for jobs and for lists of encrypted backups, which wait for it. If it throws, the node
+     *     has no key for now
      */
     public BackupsBuilder decryptWith(Supplier<SecretValue> keyFile) {
         keys.keyFile = Optional.of(requireNonNull(keyFile, "keyFile"));
@@ -203,30 +271,50 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Accepts stores without conditional writes. Each write first asks whether its name is free, so two backups that use the same id at
-     * the same time may overwrite each other unnoticed. Default: such stores are rejected.
+     * Accepts a store that has no conditional writes, as some object stores do not.
+     *
+     * <p>Default: such a store is refused.
+     *
+     * <p>Each write then first asks whether its name is free. So two backups that use the same id at the same time can
+     * overwrite each other, and neither notices.
      */
     public BackupsBuilder allowUnconditionalStore() {
         unconditionalAllowed = true;
         return this;
     }
 
-    /** Returns the settings of S3 with the switch for stores without conditional writes, whichever builder has got it. */
+    /**
+     * Returns the settings of S3 with the switch for stores without conditional writes, whichever builder has got it.
+     */
     S3Settings s3InUse() {
         return s3.toBuilder().allowUnconditionalStore(unconditionalAllowed).build();
     }
 
-    /** Limits the speed of backups and restores. Default: no limit. */
+    /**
+     * Limits the speed at which backups, restores and verifications transfer data, so that they leave disk and network
+     * to the host's own work.
+     *
+     * <p>Default: {@link Throttle#NONE}, which sets no limit.
+     *
+     * @param newThrottle for example {@link Throttle#bytesPerSecond}. All jobs of this node share it
+     */
     public BackupsBuilder throttle(Throttle newThrottle) {
         throttle = requireNonNull(newThrottle, "throttle");
         return this;
     }
 
     /**
-     * Sets how many shards are compressed or read at the same time. Each uses a thread and about 10 MiB of memory. One more may wait for the
-     * disk or the store. More shards than cores are useful if an object store responds slowly. Default: the number of cores, at most 4.
+     * Sets how many shards a job compresses or reads at the same time. Each needs a thread and about 10 MiB of memory,
+     * and one more shard may wait for the disk or the store.
      *
-     * @throws IllegalArgumentException if the count is not between 1 and 64
+     * <p>Default: the number of cores, but at most 4.
+     *
+     * <p>Fewer shards leave more of the machine to the host. More shards than cores help if an object store responds
+     * slowly. A job at an object store fails if there are fewer
+     * {@linkplain S3Settings.Builder#maxConnections connections} than this.
+     *
+     * @param count 1 to 64
+     * @throws IllegalArgumentException if the count is out of range
      */
     public BackupsBuilder parallelShards(int count) {
         if (count < 1 || count > MAX_PARALLEL_SHARDS) {
@@ -238,10 +326,13 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Sets the compression level of archives. Default: 3.
+     * Sets how strongly zstd compresses new backups. A higher level makes them smaller, and costs more CPU time.
+     * Backups of any level can be restored.
      *
-     * @param level of zstd, 1 to 19
-     * @throws IllegalArgumentException if the level is not between 1 and 19
+     * <p>Default: 3.
+     *
+     * @param level 1 to 19
+     * @throws IllegalArgumentException if the level is out of range
      */
     public BackupsBuilder compressionLevel(int level) {
         if (level < 1 || level > MAX_COMPRESSION_LEVEL) {
@@ -253,11 +344,19 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Names the writer of backups. Retention rules delete only backups of their own writer, so two nodes or clusters that share a location
-     * need different names. The name must stay the same after a restart; backups under an earlier name stay until an operator deletes
-     * them. Default: the node id. A {@linkplain #cluster cluster} needs a name of its own, the same on all members.
+     * Names the writer of this node's backups. A retention rule deletes only backups of its own writer. So two nodes or
+     * clusters that share a location need different names, or one deletes the backups of the other.
      *
-     * @param name at most 96 bytes, of which other characters than letters, digits, {@code . _ -} count three times
+     * <p>Default: the node id.
+     *
+     * <p>The name must stay the same after a restart, so set it if the node id does not, as with pods that come and go.
+     * Backups under an earlier name stay until an operator deletes them.
+     *
+     * <p>A {@linkplain #cluster(ShardPlacement, PeerAccess) cluster} needs a name, the same on all members.
+     * {@link #open()} throws an {@link IllegalArgumentException} if a member has none.
+     *
+     * @param name at most 96 bytes in UTF-8. A byte that is not an ASCII letter, a digit or one of {@code . _ -} counts
+     *     three times
      * @throws IllegalArgumentException if the name is empty or too long
      */
     public BackupsBuilder writer(String name) {
@@ -270,9 +369,17 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Schedules backups, verifications and deletions at one location. Default: nothing is scheduled.
+     * Schedules the backups, verifications, rehearsals and deletions at one location. Each call adds the policy of
+     * another location.
      *
-     * @throws IllegalArgumentException if the location has a policy, or its retention rule is malformed or depends on a clock alone
+     * <p>Default: nothing is scheduled, and backups stay until an operator deletes them.
+     *
+     * <p>{@link #open()} throws an {@link IllegalArgumentException} if the location is not at or below a {@link #root},
+     * or if the policy schedules backups at a location that is {@linkplain #onlyRead only read}. It does the same if
+     * the policy schedules rehearsals of encrypted backups and {@link #decryptWith} was not called.
+     *
+     * @throws IllegalArgumentException if the location already has a policy, if the name of the retention rule is
+     *     malformed, or if the policy has {@code keepFor} with neither {@code backupEvery} nor {@code keepLast}
      */
     public BackupsBuilder policy(BackupPolicy policy) {
         List<BackupPolicy> more = new ArrayList<>(policies.policies());
@@ -281,19 +388,33 @@ public final class BackupsBuilder {
         return this;
     }
 
-    /** Sets the store for the plans of restores, for instance one that a cluster shares. Default: files below the state directory. */
+    /**
+     * Sets the store for the plans of restores. A plan records how far a restore has come, so that it can continue
+     * after a crash. The members of a {@linkplain #cluster(ShardPlacement, PeerAccess) cluster} need a store that they
+     * all share.
+     *
+     * <p>Default: plans are files below the state directory.
+     */
     public BackupsBuilder plans(PlanStore store) {
         plans = Optional.of(requireNonNull(store, "plans"));
         return this;
     }
 
     /**
-     * Makes this node a member of a cluster. All members take part in a backup or restore, whichever member receives the request. Requires
-     * {@link #plans(PlanStore) plans} that all members share, and locations that all members can access, and a {@linkplain #writer(String)
-     * writer}. All members must have the same writer, product, roots, signing key, recipients and policies. Default: the node is on its own.
+     * Makes this node a member of a cluster. All members then take part in a backup or a restore, whichever of them
+     * receives the request.
+     *
+     * <p>Default: the node is on its own.
+     *
+     * <p>A member needs a store of {@link #plans(PlanStore) plans} that all members share, and a
+     * {@link #writer(String) writer}. {@link #open()} throws an {@link IllegalArgumentException} if one of them is
+     * missing.
+     *
+     * <p>All members must be able to reach the locations, and must have the same writer, product, roots, signing key,
+     * recipients and policies.
      *
      * @param newPlacement tells which members have which shards
-     * @param newPeers how to connect to other members
+     * @param newPeers how to connect to the other members, and how long to wait for them
      */
     public BackupsBuilder cluster(ShardPlacement newPlacement, PeerAccess newPeers) {
         placement = Optional.of(requireNonNull(newPlacement, "placement"));
@@ -319,9 +440,13 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Adds a task type of the host to the queue that also runs backups. {@link Backups#enqueue} starts tasks of this type.
+     * Adds a task type of the host to the queue that also runs backups. Use it for background work that must survive a
+     * crash and that operators should see as a job. {@link Backups#enqueue} starts tasks of this type.
      *
-     * @throws IllegalArgumentException if the type is malformed or in use
+     * <p>Default: the host has no task types.
+     *
+     * @param type 1 to 63 letters, digits or {@code . _ -}, beginning with a letter or a digit
+     * @throws IllegalArgumentException if the type is malformed, was added before, or is one of the library's own
      */
     public BackupsBuilder task(String type, TaskOptions options, TaskHandler handler) {
         HostTask task = new HostTask(requireNonNull(options, "options"), requireNonNull(handler, "handler"));
@@ -333,8 +458,15 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Sets how long a job waits in all for a location that does not answer, 0 or more. Meanwhile it holds no thread, and tries
-     * again at least every five minutes. Default: one day.
+     * Sets how long a job waits in all for a location or a member that does not answer, or for a private key. Meanwhile
+     * the job holds no thread, and tries again at least every five minutes. After this time it fails.
+     *
+     * <p>Default: one day.
+     *
+     * <p>The default lets a backup outlast an outage of the store. Shorten it if you would rather have a failed job
+     * than a late one. The tasks of the host have {@linkplain TaskOptions#maxWait(Duration) a setting of their own}.
+     *
+     * @throws IllegalArgumentException if the duration is negative
      */
     public BackupsBuilder maxWait(Duration newMaxWait) {
         taskOptions = taskOptions.maxWait(newMaxWait);
@@ -342,8 +474,11 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Lets the host start the work with {@link Backups#start()}. Useful for a host that opens its tables after the sidecar. Until then,
-     * requests for backups and restores get a 503 response. Default: work starts with the sidecar.
+     * Lets jobs wait until the host calls {@link Backups#start()}. Use this if the host opens its tables after it has
+     * started the sidecar, so that no job meets a table that is not open yet. Until then, requests for backups and
+     * restores get a 503.
+     *
+     * <p>Default: jobs start with the sidecar.
      */
     public BackupsBuilder startedByHost() {
         startedByHost = true;
@@ -369,14 +504,18 @@ public final class BackupsBuilder {
         return this;
     }
 
-    /** Sets the clock. Default: the system clock. */
+    /**
+     * Sets the wall clock, which provides the times of jobs and backups, so that a test can control them.
+     *
+     * <p>Default: the system clock.
+     */
     public BackupsBuilder clock(InstantSource newClock) {
         clock = requireNonNull(newClock, "clock");
         return this;
     }
 
     /**
-     * Sets how to reach S3.
+     * Sets how to connect to the object store, from settings of the earlier type.
      *
      * @deprecated use {@link #s3(S3Settings)}
      */
@@ -386,8 +525,9 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Adds a policy.
+     * Adds the policy that a rule of the earlier type describes.
      *
+     * @throws IllegalArgumentException in the same cases as {@link #policy}
      * @deprecated use {@link #policy}
      */
     @Deprecated
@@ -396,7 +536,8 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Makes this node a member of a cluster. Its {@link #writer(String) writer} is the name of the product, unless one is set.
+     * Makes this node a member of a cluster. Unless a {@link #writer(String) writer} is set, the name of the product
+     * becomes the writer.
      *
      * @deprecated use {@link #cluster(ShardPlacement, PeerAccess)}
      */
@@ -407,12 +548,18 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Opens the records of earlier jobs. Starts no thread; the sidecar does that.
+     * Checks the settings, and opens the records of earlier jobs in the state directory. This method starts no thread.
+     * Jobs begin to run when the sidecar starts in which the result is installed, or
+     * {@linkplain #startedByHost() when the host says so}.
      *
-     * @throws IllegalArgumentException if there is no root, a root is a directory bucket, a policy does not fit the roots, the node is
-     *     in a cluster without shared plans or without a writer, or a key is malformed or missing
-     * @throws IOException if the state directory is not accessible, or another process uses it
-     * @throws dev.outrigger.ops.UnsupportedLibraryException if a library is missing or too old, or that of zstd cannot be loaded
+     * @return the backups of this node, for {@code OpsSidecarBuilder.install}
+     * @throws IllegalArgumentException if there is no root; a root is in a directory bucket of S3 Express One Zone; a
+     *     {@link #policy} does not fit the roots or the keys; a member of a cluster has no shared plans or no writer;
+     *     the node id is the writer and is too long for that; a key is malformed, or the signing key is missing that
+     *     other keys need; or the host has declared a table that contains the state directory or a root
+     * @throws IOException if the state directory cannot be read or written, or another process uses it
+     * @throws dev.outrigger.ops.UnsupportedLibraryException if a library is missing or too old, or the native library
+     *     of zstd cannot be loaded
      */
     public Backups open() throws IOException {
         RequiredLibraries.check(roots, keys.needJagged());

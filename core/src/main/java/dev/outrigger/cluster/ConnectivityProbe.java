@@ -50,25 +50,46 @@ public record ConnectivityProbe(String name, String kind, Optional<String> url, 
     }
 
     /**
-     * Returns a probe of a {@code dependency} that is not required.
+     * Returns a probe of the kind {@code dependency} that does not affect readiness.
      *
+     * @param name 1 to 63 letters, digits or {@code . _ -}, beginning with a letter or a digit
+     * @param check tries to reach the dependency
      * @throws IllegalArgumentException if the name is not allowed
      */
     public static ConnectivityProbe of(String name, HealthCheck check) {
         return new ConnectivityProbe(name, "dependency", Optional.empty(), false, check);
     }
 
-    /** Sets the kind of the dependency: a lower-case word of at most 32 characters. Default: {@code dependency}. */
+    /**
+     * Sets the kind of the dependency, which {@code /health/cluster} shows. Default: {@code dependency}.
+     *
+     * @param newKind a word such as {@code database}: 1 to 32 lower-case letters, digits or {@code _ -}, beginning with
+     *     a letter
+     * @throws IllegalArgumentException if the kind is not allowed
+     */
     public ConnectivityProbe kind(String newKind) {
         return new ConnectivityProbe(name, newKind, url, required, check);
     }
 
-    /** Sets the address to show. Default: none. */
+    /**
+     * Sets the address that {@code /health/cluster} shows, so that an operator knows where to look. The sidecar never
+     * connects to it.
+     *
+     * <p>Default: no address is shown.
+     *
+     * @throws IllegalArgumentException if the URL is not 1 to 1,024 visible ASCII characters, or contains a user name,
+     *     beside which there could be a password
+     */
     public ConnectivityProbe url(String newUrl) {
         return new ConnectivityProbe(name, kind, Optional.of(newUrl), required, check);
     }
 
-    /** Makes the probe a readiness check: the node is not ready while the dependency is unreachable. */
+    /**
+     * Makes the probe a readiness check of the same name too, so that the node is not ready while it cannot reach the
+     * dependency. Use this if the node cannot serve requests without it.
+     *
+     * <p>Default: the probe does not affect readiness.
+     */
     public ConnectivityProbe asRequired() {
         return new ConnectivityProbe(name, kind, url, true, check);
     }

@@ -23,22 +23,30 @@ public record PeerCredentials(Optional<Supplier<SecretValue>> token, Optional<SS
         requireNonNull(tls, "tls");
     }
 
-    /** Shows nothing. The other members need no token, or accept the client certificate of {@link #tls(SSLContext)}. */
+    /**
+     * Returns credentials without a token. They are enough if the other members require no authentication, or accept
+     * the client certificate of {@link #tls(SSLContext)}.
+     */
     public static PeerCredentials none() {
         return NONE;
     }
 
     /**
-     * Shows a token.
+     * Returns credentials that present a bearer token.
      *
-     * @param token called for each request, by any thread. It must be allowed to read on every member, and for backups
-     *     to write
+     * @param token called for each request, by any thread, so that the token can change. The token must be allowed to
+     *     read on every member, and for backups also to write
      */
     public static PeerCredentials ofToken(Supplier<SecretValue> token) {
         return new PeerCredentials(Optional.of(token), NONE.tls);
     }
 
-    /** Sets the trusted certificates and the client certificate. Default: the platform's context. */
+    /**
+     * Sets the trusted certificates and the client certificate for members with an {@code https} address. It is needed
+     * if a private authority has signed their certificates, or if they ask for a client certificate.
+     *
+     * <p>Default: the default context of the JVM.
+     */
     public PeerCredentials tls(SSLContext context) {
         return new PeerCredentials(token, Optional.of(context));
     }

@@ -47,12 +47,18 @@ public record CheckOptions(
         }
     }
 
-    /** A critical, local liveness check: timeout 1 s, interval 5 s, fall 1, rise 1, never interrupted. */
+    /**
+     * Returns the options of a check whose failure only a restart repairs. The check is critical and local, runs every
+     * 5 s with a timeout of 1 s, fails or passes with a single result, and is never interrupted.
+     */
     public static CheckOptions liveness() {
         return defaults(CheckKind.LIVENESS);
     }
 
-    /** A critical, local readiness check: timeout 1 s, interval 5 s, fall 1, rise 1, never interrupted. */
+    /**
+     * Returns the options of a check whose failure keeps the node from serving requests for now. The check is critical
+     * and local, runs every 5 s with a timeout of 1 s, fails or passes with a single result, and is never interrupted.
+     */
     public static CheckOptions readiness() {
         return defaults(CheckKind.READINESS);
     }
@@ -61,39 +67,85 @@ public record CheckOptions(
         return new CheckOptions(kind, CheckScope.LOCAL, true, DEFAULT_TIMEOUT, DEFAULT_INTERVAL, 1, 1, false);
     }
 
-    /** Sets what the check depends on. Default: {@link CheckScope#LOCAL}. */
+    /**
+     * Sets what the check depends on. By default {@code /health/quick} ignores checks that are not local, because they
+     * can fail on all nodes at once.
+     *
+     * <p>Default: {@link CheckScope#LOCAL}.
+     *
+     * @throws IllegalArgumentException if this is a liveness check and the scope is not local, since a restart repairs
+     *     nothing outside the process
+     */
     public CheckOptions scope(CheckScope newScope) {
         return new CheckOptions(kind, newScope, critical, timeout, interval, fall, rise, interrupts);
     }
 
-    /** Makes the check non-critical: a failure only makes the node degraded. Default: critical. */
+    /**
+     * Lets a failure only make the node degraded, so that it stays live and ready. Use this for what an operator should
+     * see although the node still works.
+     *
+     * <p>Default: the check is critical.
+     */
     public CheckOptions nonCritical() {
         return new CheckOptions(kind, scope, false, timeout, interval, fall, rise, interrupts);
     }
 
-    /** Sets the longest time that a call may take, above 0. Default: 1 s. */
+    /**
+     * Sets the longest time that a call may take. A call that takes longer counts as failed, and is left to end unless
+     * {@link #interruptAtTimeout()} is set. Raise it for a check that waits for a disk or the network.
+     *
+     * <p>Default: 1 s.
+     *
+     * @throws IllegalArgumentException if the timeout is 0 or less, or longer than 24 hours
+     */
     public CheckOptions timeout(Duration newTimeout) {
         return new CheckOptions(kind, scope, critical, newTimeout, interval, fall, rise, interrupts);
     }
 
-    /** Sets the time from the start of one call to the start of the next, above 0. Default: 5 s. */
+    /**
+     * Sets the time from the start of one call to the start of the next. A shorter interval shows a fault sooner, and a
+     * longer one suits an expensive check. Probes never cause a call.
+     *
+     * <p>Default: 5 s.
+     *
+     * @throws IllegalArgumentException if the interval is 0 or less, or longer than 24 hours
+     */
     public CheckOptions interval(Duration newInterval) {
         return new CheckOptions(kind, scope, critical, timeout, newInterval, fall, rise, interrupts);
     }
 
-    /** Sets how many failures in a row make the check fail, at least 1. Default: 1. */
+    /**
+     * Sets how many failures in a row make the check fail. Raise it so that a single slow call does not take the node
+     * out of traffic. A real fault then shows later.
+     *
+     * <p>Default: 1.
+     *
+     * @throws IllegalArgumentException if the number is less than 1
+     */
     public CheckOptions fall(int newFall) {
         return new CheckOptions(kind, scope, critical, timeout, interval, newFall, rise, interrupts);
     }
 
-    /** Sets how many successes in a row make the check pass, at least 1. Default: 1. */
+    /**
+     * Sets how many successes in a row make the check pass. Raise it so that a node whose fault comes and goes does not
+     * return to traffic too early.
+     *
+     * <p>Default: 1.
+     *
+     * @throws IllegalArgumentException if the number is less than 1
+     */
     public CheckOptions rise(int newRise) {
         return new CheckOptions(kind, scope, critical, timeout, interval, fall, newRise, interrupts);
     }
 
     /**
-     * Interrupts the thread of a call at the timeout, and when the sidecar closes. Default: no interrupt. Use this only
-     * for a check that uses no {@code FileChannel}: an interrupt closes the channel for all its users.
+     * Interrupts the thread of a call at the timeout, and when the sidecar closes. This ends a check that waits for a
+     * lock or a queue.
+     *
+     * <p>Default: a call is never interrupted.
+     *
+     * <p>Use this only for a check that uses no {@code FileChannel}, because an interrupt closes the channel for all
+     * its users.
      */
     public CheckOptions interruptAtTimeout() {
         return new CheckOptions(kind, scope, critical, timeout, interval, fall, rise, true);

@@ -5,7 +5,8 @@ import static java.util.Objects.requireNonNull;
 /**
  * A route: the handler for one method and one path.
  *
- * <p>Example: {@code Route.get("/ready").access(PROBE).lane(LOOP).summary("…").handledBy(handler)}. A GET route also handles HEAD.
+ * <p>Example: {@code Route.get("/ready").access(PROBE).lane(LOOP).summary("…").handledBy(handler)}. A GET route also
+ * handles HEAD.
  *
  * @param method never HEAD, OPTIONS or UNKNOWN, which the server handles
  * @param path without the prefix of the sidecar
@@ -40,12 +41,24 @@ public record Route(
         }
     }
 
-    /** Returns a builder of a GET route. Default: {@link Access#READ} and {@link Lane#OPS}. */
+    /**
+     * Returns a builder of a GET route. By default the route has {@link Access#READ} and runs on {@link Lane#OPS}.
+     *
+     * @param path a path such as {@code /carts/{id}}, without the prefix of the sidecar
+     * @throws IllegalArgumentException if the path is not a valid {@link PathTemplate}
+     */
     public static Builder get(String path) {
         return new Builder(Method.GET, PathTemplate.of(path), Access.READ, Lane.OPS, "", Operation.UNDESCRIBED);
     }
 
-    /** Returns a builder of a route that writes. Default: {@link Lane#OPS}. */
+    /**
+     * Returns a builder of a route that writes. The route has {@link Access#WRITE}, and by default runs on
+     * {@link Lane#OPS}.
+     *
+     * @param method a method that writes, such as POST. {@link Builder#handledBy} refuses the others
+     * @param path a path such as {@code /carts/{id}}, without the prefix of the sidecar
+     * @throws IllegalArgumentException if the path is not a valid {@link PathTemplate}
+     */
     public static Builder writing(Method method, String path) {
         return new Builder(method, PathTemplate.of(path), Access.WRITE, Lane.OPS, "", Operation.UNDESCRIBED);
     }
@@ -54,22 +67,42 @@ public record Route(
     public record Builder(
             Method method, PathTemplate path, Access access, Lane lane, String summary, Operation operation) {
 
-        /** Sets who may call the route. Default: {@link Access#READ} for GET, {@link Access#WRITE} for other methods. */
+        /**
+         * Sets who may call the route. {@link Access#PROBE} opens a GET route to clients that cannot authenticate, such
+         * as load balancers.
+         *
+         * <p>Default: {@link Access#READ} for GET, and {@link Access#WRITE} for other methods.
+         *
+         * <p>{@link #handledBy} throws an {@link IllegalArgumentException} if the access does not fit the method.
+         */
         public Builder access(Access access) {
             return new Builder(method, path, access, lane, summary, operation);
         }
 
-        /** Sets where the handler runs. Default: {@link Lane#OPS}. */
+        /**
+         * Sets the threads on which the handler runs. {@link Lane#LOOP} answers even while all other threads are busy,
+         * but its handler must never block.
+         *
+         * <p>Default: {@link Lane#OPS}, where it may block.
+         */
         public Builder lane(Lane lane) {
             return new Builder(method, path, access, lane, summary, operation);
         }
 
-        /** Sets a one-line description of the route. Default: empty. */
+        /**
+         * Sets the line that describes the route in the list of routes and in the OpenAPI document.
+         *
+         * <p>Default: empty.
+         */
         public Builder summary(String summary) {
             return new Builder(method, path, access, lane, summary, operation);
         }
 
-        /** Sets the parameters and responses for the OpenAPI document. Default: {@link Operation#UNDESCRIBED}. */
+        /**
+         * Describes the parameters and responses in the OpenAPI document. The server does not enforce them.
+         *
+         * <p>Default: {@link Operation#UNDESCRIBED}.
+         */
         public Builder describedBy(Operation operation) {
             return new Builder(method, path, access, lane, summary, operation);
         }
@@ -77,7 +110,8 @@ public record Route(
         /**
          * Sets the handler and returns the route.
          *
-         * @throws IllegalArgumentException if the access is not valid for the method
+         * @throws IllegalArgumentException if the method is HEAD, OPTIONS or UNKNOWN, if a GET route has
+         *     {@link Access#WRITE}, or if a route with another method does not have it
          */
         public Route handledBy(Handler handler) {
             return new Route(method, path, access, lane, summary, operation, handler);

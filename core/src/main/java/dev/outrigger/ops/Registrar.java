@@ -56,7 +56,8 @@ public interface Registrar {
      * Adds a line to the text of {@code GET /?verbose}. Callers without read permission do not see it.
      *
      * @param name one short word before the line
-     * @param line called for each request on the event loop; must not block. While it returns an empty text, the line is left out
+     * @param line called for each request on the event loop; must not block. While it returns an empty text, the line
+     *     is left out
      */
     Registrar statusLine(String name, Supplier<String> line);
 

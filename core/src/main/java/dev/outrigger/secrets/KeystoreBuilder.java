@@ -14,10 +14,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures and opens a {@link Keystore}. Each method checks its arguments immediately. Only {@link #open()} reads the file
- * and starts a thread.
+ * Configures and opens a {@link Keystore}. Each method checks its arguments at once. Only {@link #open()} reads the
+ * file and starts a thread.
  *
- * <p>Not thread-safe. Each builder opens one keystore.
+ * <p>A builder is not thread-safe, and opens one keystore.
  */
 public final class KeystoreBuilder {
 
@@ -39,10 +39,12 @@ public final class KeystoreBuilder {
     }
 
     /**
-     * Registers secrets that may also come from the environment, each from the variable
-     * {@link SecretKey#environmentName()}. Other variables are never read. Default: none.
+     * Adds secrets that may also come from the environment, as is usual in containers. Each is read from the variable
+     * that {@link SecretKey#environmentName()} names. Other variables are never read.
      *
-     * @throws IllegalArgumentException if one is not a valid {@link SecretKey}
+     * <p>Default: all secrets come from the file.
+     *
+     * @throws IllegalArgumentException if a key is not a valid {@link SecretKey}
      */
     public KeystoreBuilder environment(String... keys) {
         for (String key : keys) {
@@ -51,7 +53,13 @@ public final class KeystoreBuilder {
         return this;
     }
 
-    /** Sets the clocks. Default: {@link System#nanoTime()} and the system clock. */
+    /**
+     * Sets the clocks, so that a test can control time.
+     *
+     * <p>Default: {@link System#nanoTime()} and the system clock.
+     *
+     * @param newNanoTime a monotonic clock in nanoseconds
+     */
     public KeystoreBuilder clocks(LongSupplier newNanoTime, InstantSource newWallClock) {
         this.nanoTime = requireNonNull(newNanoTime, "nanoTime");
         this.wallClock = requireNonNull(newWallClock, "wallClock");
@@ -77,11 +85,13 @@ public final class KeystoreBuilder {
     }
 
     /**
-     * Opens the keystore and starts to watch its file. Creates an empty file if there is none; the directory must exist. Takes
-     * some tenths of a second, since deriving the key is slow by design.
+     * Opens the keystore, and starts a thread that checks its file for changes every 5 s. If there is no file, this
+     * method creates an empty keystore; the directory must exist. It takes some tenths of a second, because deriving
+     * the key from the password is slow by design.
      *
-     * @throws SecretStoreException if the password is wrong or missing, or the file is damaged, cannot be read, or cannot be
-     *     created
+     * @return the open keystore, which the host must close
+     * @throws SecretStoreException if the password is wrong or missing, or if the file is damaged, cannot be read, or
+     *     cannot be created
      */
     public Keystore open() {
         KeystoreContent content = file.exists() ? load() : file.withLock(() -> file.exists() ? load() : create());

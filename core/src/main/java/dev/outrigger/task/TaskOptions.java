@@ -5,10 +5,11 @@ import java.time.Duration;
 /**
  * How a queue runs the tasks of one type. Immutable: each setter returns a copy.
  *
- * @param concurrency how many tasks of the type run at the same time in this process, at least 1; further ones wait without blocking
- *     other types
+ * @param concurrency how many tasks of the type run at the same time in this process, at least 1; further ones wait
+ *     without blocking other types
  * @param cleanupOnCancel whether the handler runs to clean up when a waiting task is canceled
- * @param maxWait how long a task waits in all for {@linkplain TaskFailure#waiting something outside of this process}; 0 or more
+ * @param maxWait how long a task waits in all for {@linkplain TaskFailure#waiting something outside of this process}; 0
+ *     or more
  */
 public record TaskOptions(int concurrency, boolean cleanupOnCancel, Duration maxWait) {
 
@@ -23,27 +24,48 @@ public record TaskOptions(int concurrency, boolean cleanupOnCancel, Duration max
         }
     }
 
-    /** Returns the defaults: one task at a time, no cleanup of waiting tasks, a wait of at most one day. */
+    /**
+     * Returns the default options: one task runs at a time, a task waits for at most one day, and a waiting task is
+     * canceled without a cleanup.
+     */
     public static TaskOptions defaults() {
         return DEFAULT;
     }
 
-    /** Sets how many tasks of the type run at the same time, at least 1. Default: 1. */
+    /**
+     * Sets how many tasks of the type run at the same time in this process. Each running task needs a thread. Further
+     * tasks wait, and do not delay the tasks of other types. Raise it only if the handler is thread-safe.
+     *
+     * <p>Default: 1.
+     *
+     * @throws IllegalArgumentException if the number is less than 1
+     */
     public TaskOptions concurrency(int newConcurrency) {
         return new TaskOptions(newConcurrency, cleanupOnCancel, maxWait);
     }
 
     /**
-     * Runs the handler once more when a waiting task is canceled, for handlers that leave data between two attempts or before the first.
-     * It starts at once, whatever the concurrency, and {@link TaskContext#throwIfStopping()} throws from the beginning. The task is
-     * canceled when the handler ends. The same happens if the handler of a running task fails before it knows that the task is canceled.
-     * Default: a waiting task is canceled at once, and its handler is not called.
+     * Runs the handler once more when a waiting task is canceled. Use this for a handler that leaves data between two
+     * attempts, or before the first.
+     *
+     * <p>Default: a waiting task is canceled at once, and its handler is not called.
+     *
+     * <p>The handler starts at once, whatever the concurrency, and {@link TaskContext#throwIfStopping()} throws from
+     * the beginning. The task is canceled when the handler ends. The same happens if the handler of a running task
+     * fails before it knows that the task is canceled.
      */
     public TaskOptions withCleanupOnCancel() {
         return new TaskOptions(concurrency, true, maxWait);
     }
 
-    /** Sets how long a task waits in all for something outside of this process. Default: one day. */
+    /**
+     * Sets how long a task waits in all for {@linkplain TaskFailure#waiting something outside of this process}. Shorten
+     * it if a late result is of no use.
+     *
+     * <p>Default: one day.
+     *
+     * @throws IllegalArgumentException if the duration is negative
+     */
     public TaskOptions maxWait(Duration newMaxWait) {
         return new TaskOptions(concurrency, cleanupOnCancel, newMaxWait);
     }

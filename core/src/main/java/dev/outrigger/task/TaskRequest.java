@@ -11,8 +11,8 @@ import java.util.Optional;
  * The description of a task to enqueue. Immutable: each setter returns a copy.
  *
  * @param type selects the handler: letters, digits, {@code . _ -}, at most 63
- * @param payload the input of the handler in any text format, such as JSON; at most 64 KiB in UTF-8. It is stored, so it must not
- *     contain secrets
+ * @param payload the input of the handler in any text format, such as JSON; at most 64 KiB in UTF-8. It is stored, so
+ *     it must not contain secrets
  * @param priority the lowest number runs first
  * @param maxAttempts the number of attempts after which the task has failed, at least 1
  * @param due the earliest start; empty for at once
@@ -33,22 +33,43 @@ public record TaskRequest(String type, String payload, int priority, int maxAtte
         }
     }
 
-    /** Returns a request with priority 0 and at most 5 attempts, due at once. */
+    /**
+     * Returns a request that is due at once, with priority 0 and at most 5 attempts.
+     *
+     * @param type selects the handler: 1 to 63 letters, digits or {@code . _ -}, beginning with a letter or a digit
+     * @param payload the input of the handler. It is stored, so it must not contain secrets
+     * @throws IllegalArgumentException if the type is malformed, or the payload has more than 64 KiB in UTF-8
+     */
     public static TaskRequest of(String type, String payload) {
         return new TaskRequest(type, payload, 0, DEFAULT_MAX_ATTEMPTS, Optional.empty());
     }
 
-    /** Sets the priority; the lowest number runs first. Default: 0. */
+    /**
+     * Sets the priority. Of the tasks that are due, the one with the lowest number runs first, so a negative number
+     * puts a task ahead of those with the default.
+     *
+     * <p>Default: 0.
+     */
     public TaskRequest priority(int newPriority) {
         return new TaskRequest(type, payload, newPriority, maxAttempts, due);
     }
 
-    /** Sets the maximum number of attempts, at least 1. Default: 5. */
+    /**
+     * Sets the number of attempts after which the task has failed. Use 1 for work that must not be repeated.
+     *
+     * <p>Default: 5.
+     *
+     * @throws IllegalArgumentException if the number is less than 1
+     */
     public TaskRequest maxAttempts(int newMaxAttempts) {
         return new TaskRequest(type, payload, priority, newMaxAttempts, due);
     }
 
-    /** Sets the earliest start. Default: at once. */
+    /**
+     * Sets the earliest time at which the task starts, for work that is to be done later.
+     *
+     * <p>Default: the task is due at once.
+     */
     public TaskRequest due(Instant newDue) {
         return new TaskRequest(type, payload, priority, maxAttempts, Optional.of(newDue));
     }

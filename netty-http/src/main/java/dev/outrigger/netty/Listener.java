@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A further address on which a sidecar listens. What is set for the main address, such as TLS, does not apply to it, so that a kubelet without a
- * certificate can probe a node that asks everybody else for one:
+ * A further address on which a sidecar listens. What is set for the main address, such as TLS, does not apply to it, so
+ * that a kubelet without a certificate can probe a node that asks everybody else for one:
  *
  * <pre>{@code
  * OpsSidecar.builder("node-1")
@@ -45,10 +45,14 @@ public final class Listener {
     }
 
     /**
-     * Listens on an IP address.
+     * Returns a listener on an IP address. Until other settings are made, it offers all routes to all clients over
+     * plain HTTP.
      *
-     * @param host an address of this machine, or {@code 0.0.0.0} for all of them
-     * @param port 1 to 65535, or 0 to let the system choose
+     * <p>If the sidecar has routes that write and no authentication, an address other than loopback needs
+     * {@link #probesOnly()}. Otherwise {@link OpsSidecarBuilder#start()} throws an {@link IllegalArgumentException}.
+     *
+     * @param host an address or a name of this machine, or {@code 0.0.0.0} for all its addresses
+     * @param port 1 to 65535, or 0 to let the system choose one, which {@link OpsSidecar#addresses()} then returns
      * @throws IllegalArgumentException if the port is out of range, or the host is unknown
      */
     public static Listener on(String host, int port) {
@@ -56,20 +60,23 @@ public final class Listener {
     }
 
     /**
-     * Listens on a Unix domain socket that only the user of this process can connect to.
+     * Returns a listener on a Unix domain socket that only the user of this process can connect to. It serves tools on
+     * the same machine without opening a port.
      *
-     * @param file the file of the socket, in an existing directory. It is created at the start and deleted at the end. One that a dead process
-     *     has left is replaced
-     * @throws IllegalArgumentException if the path has more than 96 bytes
+     * @param file the file of the socket, in an existing directory. The sidecar creates it at the start and deletes it
+     *     at the end. It replaces a file that a dead process has left
+     * @throws IllegalArgumentException if the path names no file, or has more than 96 bytes
      */
     public static Listener onUnixSocket(Path file) {
         return onUnixSocket(file, OWNER_ONLY);
     }
 
     /**
-     * Listens on a Unix domain socket, as {@link #onUnixSocket(Path)} does.
+     * Returns a listener on a Unix domain socket, as {@link #onUnixSocket(Path)} does, for clients that run as other
+     * users.
      *
-     * @param mode the mode of the file. Who may write to it can connect
+     * @param mode the permissions of the file. Everybody who may write to it can connect
+     * @throws IllegalArgumentException if the path names no file, or has more than 96 bytes
      */
     public static Listener onUnixSocket(Path file, Set<PosixFilePermission> mode) {
         return on(new BindAddress.UnixSocket(file, mode));
@@ -80,18 +87,23 @@ public final class Listener {
     }
 
     /**
-     * Offers the probes only, which need no authentication. Other routes answer 404 here. Anonymous callers see no messages and no details,
-     * even if the sidecar has no authentication. Default: all routes.
+     * Offers only the probes at this address, so that it can be opened to a kubelet or a load balancer. Other routes
+     * answer 404 here. Anonymous callers see no messages and no details, even if the sidecar has no authentication.
+     *
+     * <p>Default: all routes are offered.
      */
     public Listener probesOnly() {
         return new Listener(address, true, allowed, tls, maxConnections);
     }
 
     /**
-     * Allows only clients at these addresses. Each call adds to the allowlist. Default: all addresses are allowed.
+     * Allows only clients from these addresses. Each call adds to the allowlist.
      *
-     * @param ranges as for {@link OpsSidecarBuilder#allow}
-     * @throws IllegalArgumentException if there is none, one is malformed, or this is a Unix domain socket, whose clients have no address
+     * <p>Default: all clients are allowed, whatever the main address allows.
+     *
+     * @param ranges addresses or ranges, written as for {@link OpsSidecarBuilder#allow}
+     * @throws IllegalArgumentException if there is no range, if one is malformed, or if this is a Unix domain socket,
+     *     whose clients have no address
      */
     public Listener allow(String... ranges) {
         if (address instanceof BindAddress.UnixSocket) {
@@ -103,17 +115,26 @@ public final class Listener {
         return new Listener(address, probesOnly, all, tls, maxConnections);
     }
 
-    /** Serves TLS only. The files are read when the sidecar starts. Default: plain HTTP. */
+    /**
+     * Serves only TLS at this address. Default: plain HTTP, even if the main address has TLS.
+     *
+     * <p>{@link OpsSidecarBuilder#start()} reads the files, and throws a
+     * {@link dev.outrigger.file.UnusableFileException} if one cannot be used.
+     */
     public Listener tls(Tls settings) {
         return new Listener(address, probesOnly, allowed, Optional.of(settings), maxConnections);
     }
 
     /**
-     * Sets how many of the 256 connections of the sidecar are reserved for this address. If there are more, the least important one is
-     * closed, whatever happens at other addresses. Default: 32.
+     * Sets how many of the 256 connections of the sidecar are reserved for this address. If more clients connect here,
+     * the least important connection of this address is closed, so the clients of one address cannot lock out those of
+     * another. The main address gets the connections that no listener reserves.
      *
-     * @param max 1 to 128, which is also the limit for all listeners together
-     * @throws IllegalArgumentException if it is out of range
+     * <p>Default: 32.
+     *
+     * @param max 1 to 128. {@link OpsSidecarBuilder#start()} throws an {@link IllegalArgumentException} if all
+     *     listeners together reserve more than 128
+     * @throws IllegalArgumentException if the number is out of range
      */
     public Listener maxConnections(int max) {
         if (max < 1 || max > SidecarConfig.MAX_CONNECTIONS / 2) {

@@ -37,8 +37,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Builds and starts a sidecar, for one thread. Each method checks its arguments at once. No file, port or thread is opened before
- * {@link #start()}.
+ * Configures and starts an {@link OpsSidecar}. {@link OpsSidecar#builder} creates one.
+ *
+ * <p>Every setting has a default. Without any setting, the sidecar listens on {@code 127.0.0.1:8080}, speaks plain
+ * HTTP, and requires no authentication. A method that sets something replaces the value of an earlier call, and a
+ * method that adds something can be called several times.
+ *
+ * <p>Most methods check their arguments at once. What depends on other settings is checked by {@link #start()}, and no
+ * port or thread is opened before that. No argument may be {@code null}.
+ *
+ * <p>A builder is not thread-safe, and is meant for one sidecar.
  */
 public final class OpsSidecarBuilder implements Registrar {
 
@@ -48,13 +56,31 @@ public final class OpsSidecarBuilder implements Registrar {
         this.config = new SidecarConfig(nodeId);
     }
 
-    /** Applies settings from outside the code. They replace what was set before; what the host sets later replaces them, or adds to a list. */
+    /**
+     * Applies settings from a map, a file or the environment, so that an operator can change the address, tokens or
+     * certificates without a new build of the host.
+     *
+     * <p>Default: no such settings are read.
+     *
+     * <p>The order of the calls decides who wins. These settings replace what the host has set before this call. What
+     * the host sets afterwards replaces them in turn, or adds to them if the setting is a list. Call this method last
+     * to let the operator win. Settings of backups are ignored here.
+     *
+     * @throws IllegalArgumentException if a value is blank or not valid, or if only one of the certificate file and the
+     *     key file is set
+     * @throws dev.outrigger.file.UnusableFileException if the settings name a token file that cannot be used
+     */
     public OpsSidecarBuilder settings(Settings settings) {
         SidecarSettings.apply(settings, config);
         return this;
     }
 
-    /** Sets the version of the host's product, which {@code /} shows. Default: {@code unknown}. */
+    /**
+     * Sets the version of the host's product, not that of this library. {@code GET /}, the status and the OpenAPI
+     * document show it, so that an operator sees which nodes are upgraded.
+     *
+     * <p>Default: {@code unknown}.
+     */
     public OpsSidecarBuilder version(String version) {
         config.version = requireNonNull(version, "version");
         return this;
@@ -63,8 +89,14 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Sets the main address and port to listen on. Default: {@code 127.0.0.1}, port 8080.
      *
-     * @param host an address of this machine, or {@code 0.0.0.0} for all of them
-     * @param port 1 to 65535, or 0 to let the system choose
+     * <p>Only this machine can reach the default address, so a node needs another one as soon as a load balancer or
+     * Prometheus runs elsewhere. If the sidecar has routes that write, an address other than loopback also needs
+     * {@link #auth authentication}. {@link #start()} throws a {@link SidecarStartException} if the address cannot be
+     * bound.
+     *
+     * @param host an address or a name of this machine, or {@code 0.0.0.0} for all its addresses. A name is resolved at
+     *     once
+     * @param port 1 to 65535, or 0 to let the system choose one, which {@link OpsSidecar#address()} then returns
      * @throws IllegalArgumentException if the port is out of range, or the host is unknown
      */
     public OpsSidecarBuilder listen(String host, int port) {
@@ -72,40 +104,82 @@ public final class OpsSidecarBuilder implements Registrar {
         return this;
     }
 
-    /** Adds an address with settings of its own, for example for probes only. Default: the main address is the only one. */
+    /**
+     * Adds a further address with settings of its own. For example, a plain port for probes lets a kubelet reach a node
+     * whose main address requires a client certificate.
+     *
+     * <p>Default: the main address is the only one.
+     *
+     * <p>{@link #tls} and {@link #allow} do not apply to the listener, but {@link #auth} does. {@link #start()} throws
+     * an {@link IllegalArgumentException} if all listeners together {@linkplain Listener#maxConnections(int) reserve}
+     * more than 128 connections.
+     *
+     * @throws IllegalArgumentException if the listener has TLS, and the host has added a check named
+     *     {@code tls-certificate}
+     */
     public OpsSidecarBuilder listener(Listener listener) {
         config.addListener(requireNonNull(listener, "listener"));
         return this;
     }
 
-    /** Requires authentication for all routes but probes. Default: everybody who reaches the port may call every route. */
+    /**
+     * Requires authentication for all routes but probes, at all addresses.
+     *
+     * <p>Default: everybody who reaches the port may call every route.
+     *
+     * <p>Probes stay open because a kubelet and most load balancers cannot authenticate. Callers without the permission
+     * to read get the verdict of a probe, but no messages or details. {@link #protectProbes()} closes the probes, and
+     * {@link #anonymous} opens further routes.
+     *
+     * @param authenticator identifies the caller of a request, for example {@link dev.outrigger.http.auth.BearerAuth}
+     *     or {@link dev.outrigger.http.auth.CertificateAuth}
+     */
     public OpsSidecarBuilder auth(Authenticator authenticator) {
         config.access.authenticator = Optional.of(authenticator);
         return this;
     }
 
     /**
-     * Exempts a route that reads, such as {@code /metrics}, from {@link #auth authentication}. Its path is the one that was declared.
+     * Exempts a route that reads from {@link #auth authentication}, for example {@code /metrics} for a scraper that has
+     * no token. Routes that write at the same path still require it. Each call adds one path.
      *
-     * @throws IllegalArgumentException if it is no path; at {@link #start()}, if no route has this path
+     * <p>Default: only probes are exempt.
+     *
+     * <p>{@link #start()} throws an {@link IllegalArgumentException} if no route has this path, so that a typing error
+     * does not go unnoticed.
+     *
+     * @param path the path as the route declares it, without the {@link #pathPrefix}
+     * @throws IllegalArgumentException if the path is malformed
      */
     public OpsSidecarBuilder anonymous(String path) {
         config.access.addAnonymousPath(path);
         return this;
     }
 
-    /** Requires {@link #auth authentication} for probes too. A kubelet and most load balancers cannot send a token. */
+    /**
+     * Requires {@link #auth authentication} for probes too.
+     *
+     * <p>Default: probes are open to everybody who reaches the port.
+     *
+     * <p>Use this only if everything that probes the node can authenticate. A kubelet and most load balancers cannot,
+     * and would take the node for failed. Without {@link #auth} this method has no effect, and {@link #start()} logs a
+     * warning.
+     */
     public OpsSidecarBuilder protectProbes() {
         config.access.protectProbes = true;
         return this;
     }
 
     /**
-     * Allows only these clients at the main address, for all routes including probes. Other clients get a 403, or over TLS a closed
-     * connection. Each call adds to the allowlist. Default: all clients are allowed.
+     * Allows only clients from these addresses at the main address. This holds for all routes, so the ranges must
+     * include whatever probes the node. Other clients get a 403, or over TLS a closed connection. Each call adds to the
+     * allowlist.
      *
-     * @param ranges addresses, or ranges such as {@code 10.0.0.0/8}, in canonical spelling; no names
-     * @throws IllegalArgumentException if there is none, or one is malformed
+     * <p>Default: all clients are allowed.
+     *
+     * @param ranges addresses such as {@code 192.0.2.7}, or ranges such as {@code 10.0.0.0/8}, in canonical spelling.
+     *     Host names are not accepted
+     * @throws IllegalArgumentException if there is no range, or one is malformed
      */
     public OpsSidecarBuilder allow(String... ranges) {
         config.access.allow(List.of(ranges));
@@ -113,72 +187,154 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * Trusts the {@code X-Forwarded-For} header of proxies at these addresses, and takes the client's address from it. A request
-     * through such a proxy without a usable header gets a 403. The header of other clients is ignored. Default: no proxy is trusted.
+     * Trusts the {@code X-Forwarded-For} header of the proxies at these addresses, and takes the address of the client
+     * from it. Set this behind a reverse proxy, where {@link #allow} and the logs would otherwise see only the address
+     * of the proxy. Each call adds to the list.
      *
-     * @param ranges as for {@link #allow}
-     * @throws IllegalArgumentException if there is none, or one is malformed
+     * <p>Default: no proxy is trusted.
+     *
+     * <p>A request from such a proxy gets a 403 if the client's address in the header is malformed. If it has no such
+     * header, the proxy itself counts as the client. The header of other clients is ignored, since anybody can forge
+     * it.
+     *
+     * @param ranges addresses or ranges, written as for {@link #allow}
+     * @throws IllegalArgumentException if there is no range, or one is malformed
      */
     public OpsSidecarBuilder trustedProxies(String... ranges) {
         config.access.trustProxies(List.of(ranges));
         return this;
     }
 
-    /** Serves TLS only at the main address. The files are read at {@link #start()}. Adds the check {@code tls-certificate}. Default: plain HTTP. */
+    /**
+     * Serves only TLS at the main address, which keeps tokens and responses from being read on the network. Also adds
+     * the check {@code tls-certificate}, which makes the node degraded if the certificate has expired or its files can
+     * no longer be used.
+     *
+     * <p>Default: plain HTTP.
+     *
+     * <p>{@link #start()} reads the files, and throws a {@link dev.outrigger.file.UnusableFileException} if one cannot
+     * be used.
+     *
+     * @throws IllegalArgumentException if the host has added a check named {@code tls-certificate}
+     */
     public OpsSidecarBuilder tls(Tls tls) {
         config.setTls(tls);
         return this;
     }
 
     /**
-     * Sets the host names under which browsers may call routes that write, beside {@code localhost} and IP addresses. Without authentication,
-     * such a request is refused under any other name, since an attacker's page can make its own name resolve to this address (DNS rebinding).
-     * A page from one of these hosts may write whatever {@code Host} is, which a proxy that changes that field needs. IPv6 has brackets here.
+     * Adds host names under which routes that write may be called. Each call adds to the list.
      *
-     * @throws IllegalArgumentException if one is no host name, or has a port
+     * <p>Default: only {@code localhost} and IP addresses.
+     *
+     * <p>Without authentication, a request that writes is refused under any other name, because an attacker's web page
+     * can make its own name resolve to this address (DNS rebinding).
+     *
+     * <p>A web page that comes from one of these hosts may also write whatever the {@code Host} field of its request
+     * is. The status page needs that behind a proxy that changes this field.
+     *
+     * @param names host names without a port, in any case. An IPv6 address is written in brackets
+     * @throws IllegalArgumentException if one is not a host name, or has a port
      */
     public OpsSidecarBuilder hostNames(String... names) {
         config.access.addHostNames(List.of(names));
         return this;
     }
 
-    /** Allows routes that write without authentication on a main address that is not loopback. Default: the start fails. */
+    /**
+     * Allows routes that write without {@link #auth authentication} on a main address that is not loopback. Everybody
+     * who reaches the port can then call them, and for example restore a backup over live tables. Use this only where
+     * something else, such as a service mesh, controls the access.
+     *
+     * <p>Default: {@link #start()} throws an {@link IllegalArgumentException} for such a sidecar. This method does not
+     * apply to further {@linkplain #listener listeners}.
+     */
     public OpsSidecarBuilder insecureWrites() {
         config.access.insecureWrites = true;
         return this;
     }
 
+    /**
+     * Adds a health check. The sidecar calls it in the background at the interval of its options. Probes answer with
+     * its latest result, and never wait for it.
+     *
+     * <p>Default: the host has no checks.
+     *
+     * @param name names the check in responses, metrics and logs: 1 to 63 letters, digits or {@code . _ -}, beginning
+     *     with a letter or a digit
+     * @param options whether a failure makes the node not live or not ready, and how often and how long the check runs
+     * @throws IllegalArgumentException if the name is not allowed, or another check has it
+     */
     @Override
     public OpsSidecarBuilder check(String name, CheckOptions options, HealthCheck check) {
         config.health.check(name, options, check);
         return this;
     }
 
+    /**
+     * Adds a gate that must be open for the node to be ready. The host closes a gate to keep traffic away while it
+     * works, for example while it replays its log.
+     *
+     * <p>Default: the host has no gates.
+     *
+     * <p>A gate belongs to one sidecar. {@link #start()} throws an {@link IllegalArgumentException} if another sidecar
+     * has it.
+     *
+     * @throws IllegalArgumentException if another gate has the same name, or the gate was not created by
+     *     {@link ReadinessGate#closed} or {@link ReadinessGate#opened}
+     */
     @Override
     public OpsSidecarBuilder gate(ReadinessGate gate) {
         config.health.gate(gate);
         return this;
     }
 
-    /** Sets the source of the states of this node's shards. Default: the node has no shards. */
+    /**
+     * Sets the source of the states of this node's shards. The sidecar polls it in the background, shows the shards in
+     * {@code /health}, and decides by the {@link #shardRule} whether they let the node be ready.
+     *
+     * <p>Default: the node has no shards.
+     */
     public OpsSidecarBuilder shards(ShardProvider provider) {
         config.health.shards(provider);
         return this;
     }
 
-    /** Sets the shard without which {@code /health/quick} answers 503. Default: 0, or else the open shard with the lowest id. */
+    /**
+     * Sets the shard without which {@code /health/quick} answers 503. Choose one that the node needs for most requests.
+     * While this shard is not open on this node, the open shard with the lowest id takes its place.
+     *
+     * <p>Default: shard 0.
+     *
+     * @throws IllegalArgumentException if the id is negative
+     */
     public OpsSidecarBuilder quickShard(int id) {
         config.health.quickShard(id);
         return this;
     }
 
-    /** Sets the widest scope of critical checks that fail {@code /health/quick}. Default: {@link CheckScope#LOCAL}, since a wider one can fail on all nodes at once. */
+    /**
+     * Sets the widest scope of the critical checks whose failure makes {@code /health/quick} answer 503.
+     *
+     * <p>Default: {@link CheckScope#LOCAL}.
+     *
+     * <p>The default is narrow because a check of the cluster or of an external system can fail on all nodes at once,
+     * and a load balancer would then have no node left. Widen it if such checks fail on single nodes, and other nodes
+     * can take over the traffic.
+     */
     public OpsSidecarBuilder quickScope(CheckScope widest) {
         config.health.quickScope(widest);
         return this;
     }
 
-    /** Sets which shards must be available for the node to be ready. Default: at least one, unless a member of a cluster has none. */
+    /**
+     * Sets which {@linkplain #shards shards} must be available for the node to be ready. For example,
+     * {@link ShardRule#allAvailable()} suits a node that is of no use without one of its shards.
+     *
+     * <p>Default: at least one shard must be available, if there are any. That is {@link ShardRule#oneAvailable()} on a
+     * {@linkplain #singleNode single node}. On a member of a cluster it is {@link ShardRule#anyAvailable()}, because a
+     * member that has just joined has no shards yet.
+     */
     public OpsSidecarBuilder shardRule(ShardRule rule) {
         config.shardRule = Optional.of(rule);
         return this;
@@ -186,9 +342,13 @@ public final class OpsSidecarBuilder implements Registrar {
 
     /**
      * Sets the source of the state of the node's cluster. Adds the routes below {@code /cluster}, the readiness check
-     * {@code cluster-up}, and a probe of each member whose ops address is known. Default: the node is in no cluster.
+     * {@code cluster-up}, and a probe of each member whose ops address is known.
      *
-     * @throws IllegalArgumentException if it is already set, or another check is named {@code cluster-up}
+     * <p>Default: the node is in no cluster.
+     *
+     * <p>If the sidecars of the other members require authentication, also set {@link #peerCredentials}.
+     *
+     * @throws IllegalArgumentException if this method was called before, or another check is named {@code cluster-up}
      */
     public OpsSidecarBuilder cluster(ClusterProvider provider) {
         config.joinCluster(requireNonNull(provider, "provider"));
@@ -196,78 +356,155 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * Adds a probe of a dependency that the node must reach. {@code /health/cluster} shows the result.
+     * Adds a probe of a dependency that the node must reach, such as a database. {@code /health/cluster} shows the
+     * result. It affects readiness only if the probe is {@linkplain ConnectivityProbe#asRequired() required}.
      *
-     * @throws IllegalArgumentException if another probe has its name, or the probe is required and a check has its name
+     * <p>Default: no dependency is probed.
+     *
+     * @throws IllegalArgumentException if another probe has the same name, or if the probe is required and a check has
+     *     its name
      */
     public OpsSidecarBuilder connectivity(ConnectivityProbe probe) {
         config.addProbe(requireNonNull(probe, "probe"));
         return this;
     }
 
-    /** Sets what this node shows the sidecars of other members when it asks for their health. Default: nothing. */
+    /**
+     * Sets the token or the client certificate that this node presents when it asks the sidecars of other members for
+     * their health. It is needed if they require authentication, or if the JVM does not trust their certificates.
+     *
+     * <p>Default: {@link PeerCredentials#none()}.
+     */
     public OpsSidecarBuilder peerCredentials(PeerCredentials credentials) {
         config.peerCredentials = requireNonNull(credentials, "credentials");
         return this;
     }
 
-    /** Enables a route that is off by default. {@link #start()} throws {@code IllegalArgumentException} if it needs a cluster and there is none. */
+    /**
+     * Enables an optional route.
+     *
+     * <p>Default: all of them answer 404, because they change the cluster or show internals of the process.
+     *
+     * <p>{@link #start()} throws an {@link IllegalArgumentException} if the route
+     * {@linkplain OptionalRoute#needsCluster() needs a cluster} and {@link #cluster} was not called.
+     */
     public OpsSidecarBuilder enable(OptionalRoute route) {
         config.enabledRoutes.add(requireNonNull(route, "route"));
         return this;
     }
 
-    /** Disables the statistics of clients and {@code /admin/clients}, where addresses must not be stored. Default: 256 clients. */
+    /**
+     * Disables the statistics of clients and the route {@code /admin/clients}. Use this where the addresses of clients
+     * must not be stored.
+     *
+     * <p>Default: the sidecar keeps statistics of the last 256 clients in memory.
+     */
     public OpsSidecarBuilder withoutClientStats() {
         config.clientStatsEnabled = false;
         return this;
     }
 
-    /** Disables the status page: browsers get the same JSON from {@code GET /} as other clients. Default: they get the page. */
+    /**
+     * Disables the status page, for example because the host has a console of its own. Browsers then get the same JSON
+     * from {@code GET /} as other clients.
+     *
+     * <p>Default: browsers get the page.
+     */
     public OpsSidecarBuilder withoutStatusPage() {
         config.statusPageEnabled = false;
         return this;
     }
 
-    /** Sets up to six metrics that the status page draws beside those of the JVM, such as {@code orders_total}. Default: none. */
+    /**
+     * Sets the metrics of the host that the status page draws beside those of the JVM. Replaces the metrics of an
+     * earlier call.
+     *
+     * <p>Default: none.
+     *
+     * @param metricNames at most six names as {@code /metrics} shows them, such as {@code orders_total}
+     * @throws IllegalArgumentException if there are more than six, or one is not a valid name of a metric
+     */
     public OpsSidecarBuilder charts(String... metricNames) {
         config.setCharts(List.of(metricNames));
         return this;
     }
 
-    /** Sets the source of the host's storage usage, which {@code /metrics} shows. Default: none. */
+    /**
+     * Sets the source that tells how much the host stores and how much it can store. {@code /metrics} shows the
+     * figures, so that an alert can fire before the storage is full.
+     *
+     * <p>Default: there are no such metrics.
+     */
     public OpsSidecarBuilder storage(StorageUsage usage) {
         config.storage = Optional.of(usage);
         return this;
     }
 
     /**
-     * Records in a file of 256 KiB whether this process ends in order, and why the node was last not live. After the next start,
-     * {@code /api/v1/status} tells it. The directory must outlive the process and belong to this sidecar alone. Default: none.
+     * Records in a file of 256 KiB whether this process ends in order, and why the node was last not live. After the
+     * next start, {@code /api/v1/status} shows both, so that an operator can find out why the node was restarted.
+     *
+     * <p>Default: nothing is recorded.
+     *
+     * <p>If the file cannot be used, the sidecar logs a warning and starts without it.
+     *
+     * @param directory must outlive the process and belong to this sidecar alone. It is created if it does not exist
      */
     public OpsSidecarBuilder runFile(Path directory) {
         config.runFileDirectory = Optional.of(directory);
         return this;
     }
 
+    /**
+     * Adds a source of metrics to {@code /metrics}, such as the registry of the host. If a source throws or hangs, the
+     * scrape still has the metrics of the others.
+     *
+     * <p>Default: {@code /metrics} has only the metrics of the sidecar.
+     */
     @Override
     public OpsSidecarBuilder metrics(MetricsSource source) {
         config.metrics.add(requireNonNull(source, "source"));
         return this;
     }
 
-    /** Enables a format or a kind of names of {@code /metrics} for the scrapers that ask for it. Default: none. */
+    /**
+     * Enables a format or a kind of names that {@code /metrics} then offers to the scrapers that ask for it.
+     *
+     * <p>Default: none is enabled, because each changes the series that a scraper stores.
+     *
+     * <p>{@link #start()} throws a {@link SidecarStartException} if the library that {@link MetricsFeature#PROTOBUF}
+     * needs is missing or too old.
+     */
     public OpsSidecarBuilder metricsFeature(MetricsFeature feature) {
         config.metricsFeatures.add(requireNonNull(feature, "feature"));
         return this;
     }
 
-    /** Sets the prefix of the names of the sidecar's own metrics. Default: {@code outrigger}. */
+    /**
+     * Sets the prefix of the names of the sidecar's own metrics, for example to the name of the host's product. Alerts
+     * and dashboards must use the same prefix.
+     *
+     * <p>Default: {@code outrigger}.
+     *
+     * <p>{@link #start()} throws an {@link IllegalArgumentException} if the name of a metric cannot begin with the
+     * prefix.
+     *
+     * @param prefix without the underscore that follows it
+     */
     public OpsSidecarBuilder metricsPrefix(String prefix) {
         config.metricsPrefix = requireNonNull(prefix, "prefix");
         return this;
     }
 
+    /**
+     * Adds a route of the host. It has the same authentication, error responses and metrics as the routes of the
+     * sidecar, and the OpenAPI document lists it.
+     *
+     * <p>Default: the host has no routes.
+     *
+     * <p>{@link #start()} throws an {@link IllegalArgumentException} if another route has the same method and path, or
+     * if two paths match the same request and neither is more specific.
+     */
     @Override
     public OpsSidecarBuilder route(Route route) {
         config.routes.add(requireNonNull(route, "route"));
@@ -292,44 +529,82 @@ public final class OpsSidecarBuilder implements Registrar {
         return this;
     }
 
-    /** Sets the prefix of all paths, such as {@code /ops}. Default: empty. */
+    /**
+     * Sets a prefix for all paths, including those of probes. Use it behind a proxy that serves the sidecar below a
+     * path.
+     *
+     * <p>Default: no prefix.
+     *
+     * <p>{@link #start()} throws an {@link IllegalArgumentException} if the prefix is malformed.
+     *
+     * @param prefix empty, or a path such as {@code /ops}, without parameters and without a slash at the end
+     */
     public OpsSidecarBuilder pathPrefix(String prefix) {
         config.pathPrefix = requireNonNull(prefix, "prefix");
         return this;
     }
 
     /**
-     * Sets the prefix of the paths of the admin API. It follows the {@link #pathPrefix}. Default: {@code /api/v1}.
+     * Sets the prefix of the paths of the admin API, which has the status, secrets, backups and jobs. It follows the
+     * {@link #pathPrefix}. Change it if the host has routes of its own there.
      *
-     * @throws IllegalArgumentException if it is neither empty nor {@code /literal} segments
+     * <p>Default: {@code /api/v1}.
+     *
+     * @param prefix empty, or a path such as {@code /admin/v1}, without parameters and without a slash at the end
+     * @throws IllegalArgumentException if the prefix is malformed
      */
     public OpsSidecarBuilder adminPrefix(String prefix) {
         config.setAdminPrefix(prefix);
         return this;
     }
 
-    /** Sets whether this is a single node: secrets can be changed, and a restart is safe. Default: for secrets, whether it is in no cluster. */
+    /**
+     * Declares whether this node is the only one. {@linkplain #secrets Secrets} can be changed only on a single node,
+     * since a change would not reach the others. A single node without a {@link #cluster} also reports no shard as at
+     * risk from a restart, since it has no replicas to wait for. The default of {@link #shardRule} depends on this
+     * setting too.
+     *
+     * <p>Default: for secrets and the shard rule, a node without a cluster counts as single. For the risks of a restart
+     * it does not, because it may have replicas of which the sidecar knows nothing.
+     */
     public OpsSidecarBuilder singleNode(boolean singleNode) {
         config.singleNode = Optional.of(singleNode);
         return this;
     }
 
-    /** Adds the routes that list and change secrets, and never return a value. The host closes the store after the sidecar. Default: none. */
+    /**
+     * Adds the routes that list and change the secrets of a store. They never return the value of a secret, and change
+     * secrets only on a {@linkplain #singleNode single node}.
+     *
+     * <p>Default: there are no such routes.
+     *
+     * @param store remains the host's, which closes it after the sidecar
+     */
     public OpsSidecarBuilder secrets(SecretStore store) {
         config.secrets = Optional.of(store);
         return this;
     }
 
-    /** Installs an extension. */
+    /**
+     * Installs an extension, such as {@code Backups}. The extension adds its checks, routes, metrics and hooks to this
+     * builder during this call, and what it throws reaches the caller.
+     *
+     * <p>Default: none is installed.
+     *
+     * @throws IllegalArgumentException if the extension adds a check or a gate whose name is taken
+     */
     public OpsSidecarBuilder install(Extension extension) {
         extension.install(this);
         return this;
     }
 
     /**
-     * Installs all extensions that {@link ServiceLoader} finds with a class loader. Default: none, so that no library opens routes by itself.
+     * {@linkplain #install Installs} all extensions that {@link ServiceLoader} finds with a class loader.
      *
-     * @throws java.util.ServiceConfigurationError if one of them cannot be loaded
+     * <p>Default: none is searched for, so that a library on the class path cannot open routes by itself.
+     *
+     * @throws java.util.ServiceConfigurationError if an extension cannot be loaded
+     * @throws IllegalArgumentException if an extension adds a check or a gate whose name is taken
      */
     public OpsSidecarBuilder installDiscovered(ClassLoader loader) {
         ServiceLoader.load(Extension.class, loader).forEach(this::install);
@@ -337,10 +612,14 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * Sets how long {@code /ready} answers 503 before the sidecar closes, so that load balancers stop sending requests. Default: 16 s,
-     * which is three failures at an interval of 5 s, and 1 s more.
+     * Sets how long {@link OpsSidecar#close()} lets {@code /ready} and {@code /health/quick} answer 503 before it goes
+     * on to close the sidecar. Load balancers need this time to notice, and to stop sending requests.
      *
-     * @throws IllegalArgumentException if it is negative
+     * <p>Default: 16 s, which covers three failed probes at an interval of 5 s, and 1 s more. Adapt it to your load
+     * balancer, and keep it below the time after which the process is killed.
+     *
+     * @param delay 0 or more. Use 0 in tests, and for a node without a load balancer
+     * @throws IllegalArgumentException if the delay is negative
      */
     public OpsSidecarBuilder drainDelay(Duration delay) {
         config.setDrainDelay(delay);
@@ -348,8 +627,14 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * Adds a listener for the verdict of the probes. It is called on a thread of its own: at the start, after each change, about once a
-     * second, and when the sidecar closes. A slow one misses verdicts, but never the latest. One that throws is called again.
+     * Adds a listener for the verdict of the probes, so that the host can pass it on, for example to systemd or to the
+     * health service of gRPC.
+     *
+     * <p>Default: there is none.
+     *
+     * <p>Each listener is called on a thread of its own: at the start, after each change, about once a second, and when
+     * the sidecar closes. A slow listener misses verdicts, but never the latest one. A listener that throws is called
+     * again.
      */
     public OpsSidecarBuilder onVerdict(Consumer<? super HealthVerdict> listener) {
         config.verdictListeners.add(requireNonNull(listener, "listener"));
@@ -368,31 +653,62 @@ public final class OpsSidecarBuilder implements Registrar {
         return this;
     }
 
-    /** Uses one event loop of the host's group, which the host shuts down after it has closed the sidecar. Default: the sidecar creates its own. */
+    /**
+     * Runs the server on one event loop of the host's group, which saves a thread. Probes then wait whenever the host
+     * blocks that loop.
+     *
+     * <p>Default: the sidecar creates one event loop of its own.
+     *
+     * <p>{@link #start()} throws a {@link SidecarStartException} if the group is shut down, or uses neither NIO nor
+     * epoll.
+     *
+     * @param group remains the host's, which shuts it down after it has closed the sidecar
+     */
     public OpsSidecarBuilder eventLoops(EventLoopGroup group) {
         config.eventLoops = Optional.of(group);
         return this;
     }
 
-    /** Sets the executor of checks. Each running check occupies one thread, never the caller's. Default: the sidecar's own threads. */
+    /**
+     * Sets the executor that runs the checks, for a host that wants to create all threads itself.
+     *
+     * <p>Default: the sidecar uses threads of its own.
+     *
+     * @param executor needs a thread for each check that runs at the same time, because the wait for a thread counts
+     *     towards the timeout of a check. It must not run a check on the calling thread. The sidecar does not shut it
+     *     down
+     */
     public OpsSidecarBuilder checkExecutor(Executor executor) {
         config.health.executor(executor);
         return this;
     }
 
-    /** Sets the clocks. Default: {@link System#nanoTime()} and the system clock. */
+    /**
+     * Sets the clocks, so that a test can control time.
+     *
+     * <p>Default: {@link System#nanoTime()} and the system clock.
+     *
+     * @param nanoTime a monotonic clock in nanoseconds, which measures intervals and timeouts
+     * @param wallClock provides the times that responses show, and the time against which certificates are checked
+     */
     public OpsSidecarBuilder clocks(LongSupplier nanoTime, InstantSource wallClock) {
         config.setClocks(nanoTime, wallClock);
         return this;
     }
 
     /**
-     * Opens the port and starts the checks.
+     * Opens the addresses, starts the checks, and runs the {@linkplain #whenStarted start hooks}. If this fails, it
+     * closes what it has opened. What a start hook or a function of {@link #routes} or {@link #prefixedMetrics} throws
+     * reaches the caller.
      *
-     * @throws IllegalArgumentException if settings contradict each other: two routes have the same path, no route has an anonymous
-     *     path, everybody could call routes that write, or probes are protected without authentication
-     * @throws dev.outrigger.file.UnusableFileException if a certificate, key or key store cannot be used
-     * @throws SidecarStartException if the address cannot be bound, the host's event loops have ended, or a library is missing or too old
+     * @return the running sidecar, which the host must close
+     * @throws IllegalArgumentException if a prefix is malformed, or settings contradict each other: two routes
+     *     conflict; no route has an {@linkplain #anonymous anonymous} path; other machines could call routes that write
+     *     without authentication; an enabled route needs a cluster; the listeners reserve more than 128 connections; a
+     *     gate belongs to another sidecar; or client certificates are required but not trusted, or trusted but not used
+     * @throws dev.outrigger.file.UnusableFileException if a certificate, a key or a key store cannot be used
+     * @throws SidecarStartException if an address cannot be bound, the host's event loops cannot be used, or a library
+     *     is missing or too old
      */
     public OpsSidecar start() {
         return RequiredLibraries.check(() -> SidecarAssembly.start(config));

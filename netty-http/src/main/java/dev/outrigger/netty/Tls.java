@@ -11,15 +11,16 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * The TLS settings of a sidecar: its certificate, and the authorities that it trusts for client certificates. TLS 1.2 and 1.3
- * are supported.
+ * The TLS settings of a sidecar: its certificate, and the authorities that it trusts for client certificates. TLS 1.2
+ * and 1.3 are supported. Immutable: each setter returns a copy.
  *
- * <p>The files are read when the sidecar starts. After that they are checked every 5 s, and read again if their content has
- * changed. The new content applies to new connections. If a file cannot be used, the last valid content remains in use, and a
- * warning and a metric report it.
+ * <p>{@link OpsSidecarBuilder#start()} reads the files, and throws a {@link dev.outrigger.file.UnusableFileException}
+ * if one is missing, unreadable or malformed. After that they are checked every 5 s, and read again if their content
+ * has changed. The new content applies to new connections. If a changed file cannot be used, the last valid content
+ * remains in use, and a warning and a metric report it.
  *
- * <p>If authorities for clients are set, the server asks every client for a certificate, but does not require one. Probes stay
- * anonymous, and a certificate that is not trusted is ignored. Immutable.
+ * <p>If authorities for clients are set, the server asks every client for a certificate, but does not require one.
+ * Probes stay anonymous, and a certificate that is not trusted is ignored.
  */
 public final class Tls {
 
@@ -34,10 +35,12 @@ public final class Tls {
     }
 
     /**
-     * Uses a certificate from PEM files.
+     * Returns settings with a certificate from PEM files.
      *
-     * @param certificates the server's certificate and the intermediate ones, in any order; others are skipped with a warning
-     * @param privateKey its private key, not encrypted: PKCS #8, PKCS #1 or SEC 1; may be the same file
+     * @param certificates the file with the server's certificate and the intermediate ones, in any order. Other
+     *     certificates are skipped with a warning
+     * @param privateKey the file with its private key, not encrypted, as PKCS #8, PKCS #1 or SEC 1. It may be the same
+     *     file
      */
     public static Tls pem(Path certificates, Path privateKey) {
         return of(TlsIdentity.pem(
@@ -45,18 +48,19 @@ public final class Tls {
     }
 
     /**
-     * Uses a certificate from a PKCS #12 or JKS file.
+     * Returns settings with a certificate from a PKCS #12 or JKS file.
      *
-     * @param password the password of the store and of its key; copied
+     * @param password the password of the store and of its key. It is copied, so the caller may clear the array
      */
     public static Tls keyStore(Path file, char[] password) {
         return of(TlsIdentity.keyStoreFile(requireNonNull(file, "file"), password.clone()));
     }
 
     /**
-     * Uses a certificate from a key store in memory, which is read only once.
+     * Returns settings with a certificate from a key store in memory. The store is read only once, so a new certificate
+     * needs a new sidecar.
      *
-     * @param password the password of the key; copied
+     * @param password the password of the key. It is copied, so the caller may clear the array
      */
     public static Tls keyStore(KeyStore store, char[] password) {
         return of(TlsIdentity.keyStore(requireNonNull(store, "store"), password.clone()));
@@ -66,13 +70,27 @@ public final class Tls {
         return new Tls(identity, Optional.empty(), false);
     }
 
-    /** Asks clients for a certificate, and trusts those that an authority in a PEM file has signed. */
+    /**
+     * Asks clients for a certificate, and trusts those that one of these authorities has signed.
+     *
+     * <p>Default: clients are not asked for a certificate.
+     *
+     * <p>Something must use the certificates: either {@link OpsSidecarBuilder#auth} with a
+     * {@link dev.outrigger.http.auth.CertificateAuth}, or {@link #requireClientCertificate()}. If the sidecar has no
+     * authentication and requires no certificate, {@link OpsSidecarBuilder#start()} throws an
+     * {@link IllegalArgumentException}.
+     *
+     * @param authorities a PEM file with the certificates of the authorities
+     */
     public Tls trustClients(Path authorities) {
         return new Tls(
                 identity, Optional.of(TlsTrust.pem(requireNonNull(authorities, "authorities"))), certificateRequired);
     }
 
-    /** Asks clients for a certificate, and trusts those that an authority in a store in memory has signed. */
+    /**
+     * Asks clients for a certificate as {@link #trustClients(Path)} does, but takes the authorities from a key store in
+     * memory.
+     */
     public Tls trustClients(KeyStore authorities) {
         return new Tls(
                 identity,
@@ -81,8 +99,13 @@ public final class Tls {
     }
 
     /**
-     * Requires a trusted certificate from every client; otherwise the handshake fails. Probes of a kubelet and of most load
-     * balancers then fail too, because they have no certificate.
+     * Requires a trusted certificate from every client, and fails the handshake without one.
+     *
+     * <p>Default: a client without a certificate can connect.
+     *
+     * <p>A kubelet and most load balancers have no certificate, so give them a {@link Listener} for their probes.
+     * {@link OpsSidecarBuilder#start()} throws an {@link IllegalArgumentException} if
+     * {@link #trustClients(Path) trustClients} was not called too.
      */
     public Tls requireClientCertificate() {
         return new Tls(identity, trust, true);

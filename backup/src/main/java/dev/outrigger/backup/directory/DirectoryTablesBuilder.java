@@ -11,7 +11,16 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Configures {@link DirectoryTables}. Used by one thread. */
+/**
+ * Configures and opens {@link DirectoryTables}. {@link DirectoryTables#builder} creates one.
+ *
+ * <p>No setting is required. With the defaults, a snapshot closes its table, links or copies the files, and opens the
+ * table again. {@link #writeLock}, {@link #appendOnly} and {@link #excluded} shorten the time for which the host's
+ * writes wait.
+ *
+ * <p>Each method replaces the value of an earlier call, and nothing is opened before {@link #open()}. A builder is not
+ * thread-safe.
+ */
 public final class DirectoryTablesBuilder {
 
     final Path root;
@@ -33,14 +42,17 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Sets the lock that the host holds while it writes to a table, also in the background. A snapshot then closes the table
-     * only if the host has a file locked or open for writing. A snapshot holds the lock while it takes the files, and a restore while it
-     * replaces the table. Both may close and open the table meanwhile, so it must be reentrant. Everything that the host has acknowledged
-     * must be in the files when the lock is free, not in buffers of the process.
+     * Sets the lock that the host holds while it writes to a table, also in the background, so that a snapshot can
+     * leave the table open. A snapshot then closes the table only if the host has a file locked or open for writing.
      *
-     * <p>Default: none. Then each snapshot closes the table, takes the files and opens it again.
+     * <p>Default: there is no lock, and each snapshot closes the table, takes its files and opens it again.
      *
-     * @param lockOf returns the lock of a table, which may not exist yet; one lock for all tables is fine
+     * <p>A snapshot holds the lock while it takes the files, and a restore holds it while it replaces the table. Both
+     * may close and open the table meanwhile, so the lock must be reentrant. Whenever the lock is free, everything that
+     * the host has acknowledged must be in the files, not in buffers of the process.
+     *
+     * @param lockOf returns the lock of a table, also of one that does not exist yet. It may return the same lock for
+     *     all tables
      */
     public DirectoryTablesBuilder writeLock(Function<? super TableName, ? extends Lock> lockOf) {
         this.writeLock = Optional.of(requireNonNull(lockOf, "lockOf"));
@@ -48,8 +60,13 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Names the files that the host overwrites or locks. A snapshot always copies them. On Linux this is only needed for files that the host
-     * does not keep open; other systems do not tell what is open. Default: none.
+     * Names the files that the host overwrites or locks. A snapshot always copies them, because a link would show later
+     * changes.
+     *
+     * <p>Default: no file is named.
+     *
+     * <p>On Linux the library sees which files are open, so this is only needed for files that the host does not keep
+     * open. On other systems the host must name all such files.
      *
      * @param isChanged receives the path of a file within its table, with {@code /} as the separator
      */
@@ -59,9 +76,11 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Names the files whose bytes never change once they are written: the host only appends to them, renames or deletes them. A snapshot links
-     * them also if they are open for writing or new, unless they are locked or {@link #changedInPlace} names them too. Default: none; then
-     * this holds for files that are open for appending.
+     * Names the files whose bytes never change once they are written: the host only appends to them, renames them or
+     * deletes them. A snapshot links such a file instead of copying it, even if it is new or open for writing, so
+     * writes wait less. This does not apply to a file that is locked, or that {@link #changedInPlace} names too.
+     *
+     * <p>Default: only files that are open for appending count as append-only.
      *
      * @param isAppendOnly receives the path of a file within its table, with {@code /} as the separator
      */
@@ -71,12 +90,16 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Says which directories are tables. The others are neither backed up nor replaced. Default: all whose names do not begin with a dot.
+     * Says which directories in the root are tables. Use this if the root has other directories too, such as one for
+     * logs. Those are neither backed up nor replaced by a restore.
      *
-     * <p>{@code lost+found} and the directories that hold the state or a backup root are never tables. If the test is true for one of
-     * them, {@link #open} or {@code BackupsBuilder.open} throws an {@code IllegalArgumentException}.
+     * <p>Default: every directory whose name does not begin with a dot is a table.
      *
-     * @param isTable receives the name of a directory in the root, which may not exist
+     * <p>{@code lost+found} and the directories that hold the state of backups or a root of backups are never tables.
+     * If the predicate is true for one of them, {@link #open()} or {@code BackupsBuilder.open()} throws an
+     * {@link IllegalArgumentException}.
+     *
+     * @param isTable receives the name of a directory in the root, also of one that does not exist
      */
     public DirectoryTablesBuilder tables(Predicate<String> isTable) {
         this.tables = Optional.of(requireNonNull(isTable, "isTable"));
@@ -84,8 +107,10 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Names files and directories that are not part of a backup, such as lock files. They are never opened, and do not close their
-     * table. Default: none.
+     * Names the files and directories within a table that a backup leaves out, such as lock files and caches. A
+     * snapshot never opens them, and does not close the table because of them.
+     *
+     * <p>Default: nothing is left out.
      *
      * @param isExcluded receives the path of a file or directory within its table, with {@code /} as the separator
      */
@@ -95,8 +120,13 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Lets {@linkplain dev.outrigger.backup.spi.BackupPolicy#proveEvery rehearsals} open restored tables and compare them with what was backed
-     * up. Default: none; then a backup is proven by reading it.
+     * Lets {@linkplain dev.outrigger.backup.spi.BackupPolicy#proveEvery(java.time.Duration) rehearsals} open a restored
+     * table and compare it with the table that was backed up. This shows that the host can use a backup, and not only
+     * that its files are intact.
+     *
+     * <p>Default: there is no fingerprint, and a rehearsal only reads the backup.
+     *
+     * @param newFingerprint returns a short text about the content of a table, such as the number of its records
      */
     public DirectoryTablesBuilder fingerprint(DirectoryTables.Fingerprint newFingerprint) {
         this.fingerprint = Optional.of(requireNonNull(newFingerprint, "newFingerprint"));
@@ -114,11 +144,16 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Creates the root if it does not exist, puts back each table whose restore was interrupted between two renames, and removes what
-     * snapshots have left. <b>Called before the host opens its tables</b>, by the only process that uses them.
+     * Prepares the root for backups and restores. This method creates the root if it does not exist, puts back each
+     * table whose restore was interrupted between two renames, and removes what snapshots have left.
      *
-     * @throws IOException if the root cannot be read or written, another process on this machine uses it, or a table has two
-     *     versions, because it was created again before this call
+     * <p><b>Call it before the host opens its tables</b>, in the only process that uses them.
+     *
+     * @return the source and the target for {@code Backups.builder}
+     * @throws IllegalArgumentException if the predicate of {@link #tables} is true for a directory that cannot be a
+     *     table
+     * @throws IOException if the root cannot be read or written, if another process on this machine uses it, or if a
+     *     table has two versions because the host has created it again before this call
      */
     public DirectoryTables open() throws IOException {
         DurableFile.createDirectories(root);

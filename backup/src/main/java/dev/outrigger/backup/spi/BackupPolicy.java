@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Schedules the backups at one location: how often they are made and verified, and how long they are kept. Immutable: each setter returns
- * a copy.
+ * Schedules the backups at one location: how often they are made and verified, and how long they are kept. Immutable:
+ * each setter returns a copy.
  *
- * <p>Retention deletes only backups that the same writer has made for the same {@linkplain #rule(String) rule}: those of this schedule, and
- * those whose request names the rule. It never deletes the last good copy of a table.
+ * <p>Retention deletes only backups that the same writer has made for the same {@linkplain #rule(String) rule}: those
+ * of this schedule, and those whose request names the rule. It never deletes the last good copy of a table.
  *
  * @param location of the backups
  * @param rule the name of the retention rule
@@ -22,7 +22,8 @@ import java.util.OptionalInt;
  * @param proveEvery the time between two rehearsals of a restore; empty for none
  * @param keepLast how many backups to keep; empty for no limit
  * @param keepFor how long to keep backups; empty for no limit
- * @param seriesLength how many {@linkplain #incremental incremental} backups share their data at most; empty if each backup is whole
+ * @param seriesLength how many {@linkplain #incremental incremental} backups share their data at most; empty if each
+ *     backup is whole
  */
 public record BackupPolicy(
         String location,
@@ -43,8 +44,8 @@ public record BackupPolicy(
     private static final Duration MAX = Duration.ofDays(36_525);
 
     /**
-     * @throws IllegalArgumentException if the location is malformed, a duration is below a second or above a hundred years, or a number is
-     *     out of range
+     * @throws IllegalArgumentException if the location is malformed, a duration is below a second or above a hundred
+     *     years, or a number is out of range
      */
     public BackupPolicy {
         location = Location.parse(location).toString();
@@ -81,7 +82,13 @@ public record BackupPolicy(
         this(location, rule, backupInterval, jitter, verifyEvery, proveEvery, keepLast, keepFor, OptionalInt.empty());
     }
 
-    /** Returns a policy for a location that schedules nothing. */
+    /**
+     * Returns a policy for a location that schedules nothing and deletes nothing yet.
+     *
+     * @param location a directory or an {@code s3://} URL. {@code BackupsBuilder.open()} throws an
+     *     {@link IllegalArgumentException} if it is not at or below a root
+     * @throws IllegalArgumentException if the location is malformed
+     */
     public static BackupPolicy at(String location) {
         return new BackupPolicy(
                 location,
@@ -95,10 +102,13 @@ public record BackupPolicy(
     }
 
     /**
-     * Names the retention rule. The name belongs to the backups that are made for the rule, so it must stay when the numbers of the rule
-     * change. Default: {@code default}.
+     * Names the retention rule. Each backup records the name of the rule for which it was made, so keep the name when
+     * you change the numbers of the rule. Backups of an earlier name stay until an operator deletes them.
      *
-     * @param name letters, digits, {@code . _ -}, at most 64, beginning with a letter or digit
+     * <p>Default: {@code default}.
+     *
+     * @param name 1 to 64 letters, digits or {@code . _ -}, beginning with a letter or a digit.
+     *     {@code BackupsBuilder.policy} throws an {@link IllegalArgumentException} for another name
      */
     public BackupPolicy rule(String name) {
         return new BackupPolicy(
@@ -106,10 +116,15 @@ public record BackupPolicy(
     }
 
     /**
-     * Makes backups at regular intervals.
+     * Makes a backup of all tables at regular intervals. The interval decides how much data the loss of the node can
+     * cost. The first backup is made one interval after the first start, and the schedule survives a restart.
      *
-     * @param interval the time between two backups
-     * @param newJitter the largest random delay, in addition to the interval
+     * <p>Default: backups are made only on request.
+     *
+     * @param interval the time between two backups, from a second to a hundred years
+     * @param newJitter the largest random delay that is added to the interval, from 0 to a hundred years. It keeps many
+     *     nodes from starting their backups at the same time
+     * @throws IllegalArgumentException if a duration is out of range
      */
     public BackupPolicy backupEvery(Duration interval, Duration newJitter) {
         Optional<Duration> every = Optional.of(requireNonNull(interval, "interval"));
@@ -117,7 +132,15 @@ public record BackupPolicy(
                 location, rule, every, newJitter, verifyEvery, proveEvery, keepLast, keepFor, seriesLength);
     }
 
-    /** Verifies all backups at regular intervals. */
+    /**
+     * Verifies all backups at regular intervals, so that damage is found before a restore needs the backup. A
+     * verification reads every byte, which may cost money at an object store.
+     *
+     * <p>Default: backups are verified only on request.
+     *
+     * @param interval the time between two verifications, from a second to a hundred years
+     * @throws IllegalArgumentException if the interval is out of range
+     */
     public BackupPolicy verifyEvery(Duration interval) {
         Optional<Duration> every = Optional.of(requireNonNull(interval, "interval"));
         return new BackupPolicy(
@@ -125,8 +148,18 @@ public record BackupPolicy(
     }
 
     /**
-     * Rehearses a restore at regular intervals: restores the newest good backup of this writer beside the live tables, compares it with what
-     * was backed up, and removes it. A host that does not implement {@link RestoreTarget#rehearse} has the backup verified instead.
+     * Rehearses a restore at regular intervals, which shows that a restore works and how long it takes. A rehearsal
+     * restores the newest good backup of this writer beside the live tables, compares it with what was backed up, and
+     * removes it again. It needs free space for the largest table.
+     *
+     * <p>Default: restores are rehearsed only on request.
+     *
+     * <p>If the host does not implement {@link RestoreTarget#rehearse}, the backup is verified instead. If backups are
+     * encrypted and the node has no source of private keys, {@code BackupsBuilder.open()} throws an
+     * {@link IllegalArgumentException}.
+     *
+     * @param interval the time between two rehearsals, from a second to a hundred years
+     * @throws IllegalArgumentException if the interval is out of range
      */
     public BackupPolicy proveEvery(Duration interval) {
         Optional<Duration> every = Optional.of(requireNonNull(interval, "interval"));
@@ -135,9 +168,12 @@ public record BackupPolicy(
     }
 
     /**
-     * Deletes a backup when there are enough newer ones of its rule that are not known to be damaged.
+     * Deletes a backup when its rule has this many newer backups that are not known to be damaged. If
+     * {@link #keepFor(Duration)} is set too, a backup stays as long as one of the two keeps it.
      *
-     * @param count how many
+     * <p>Default: the number of backups has no limit.
+     *
+     * @throws IllegalArgumentException if the count is less than 1
      */
     public BackupPolicy keepLast(int count) {
         return new BackupPolicy(
@@ -153,8 +189,16 @@ public record BackupPolicy(
     }
 
     /**
-     * Keeps backups for a duration, by the clock of the store, and deletes older ones. Since a clock can be wrong, a backup also stays until
-     * the schedule has made as many newer good ones as belong to this duration. Without {@link #backupEvery} this needs {@link #keepLast}.
+     * Keeps backups for a duration, measured by the clock of the store, and deletes older ones.
+     *
+     * <p>Default: the age of backups has no limit.
+     *
+     * <p>A clock can be wrong, so age alone never deletes a backup. It also stays until there are as many newer good
+     * backups as the schedule makes in this duration. Therefore {@code BackupsBuilder.policy} throws an
+     * {@link IllegalArgumentException} if the policy has neither {@link #backupEvery} nor {@link #keepLast(int)}.
+     *
+     * @param duration from a second to a hundred years
+     * @throws IllegalArgumentException if the duration is out of range
      */
     public BackupPolicy keepFor(Duration duration) {
         Optional<Duration> limit = Optional.of(requireNonNull(duration, "duration"));
@@ -163,13 +207,18 @@ public record BackupPolicy(
     }
 
     /**
-     * Makes the backups of this policy's rule incremental. Each still reads all data, but stores only the pieces that have changed. Any backup
-     * can be deleted, and all others restore. Default: each backup is whole.
+     * Makes the backups of this policy's rule incremental, which saves space and transfer if little data changes
+     * between them. Each backup still reads all data, but stores only the pieces that have changed. Any backup can be
+     * deleted, and all others can still be restored.
      *
-     * <p>A series of backups shares pieces, and the next series shares nothing with it. One damaged piece can cost all backups of its series,
-     * so more than {@code n} backups should be kept.
+     * <p>Default: each backup is whole.
      *
-     * @param n how many backups a series has at most, 2 to 100
+     * <p>The backups of one series share pieces, and the next series shares nothing with it. One damaged piece can cost
+     * all backups of its series, so keep more than {@code n} backups. {@code BackupsBuilder.open()} logs a warning if
+     * the policy does not.
+     *
+     * @param n the largest number of backups in a series, 2 to 100
+     * @throws IllegalArgumentException if the number is out of range
      */
     public BackupPolicy incremental(int n) {
         return new BackupPolicy(

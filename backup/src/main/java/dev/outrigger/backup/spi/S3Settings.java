@@ -127,7 +127,10 @@ public final class S3Settings {
         return builder;
     }
 
-    /** Builds the settings. Each method validates its argument at once. Used by one thread. */
+    /**
+     * Builds {@link S3Settings}. No setting is required for Amazon S3, and another store needs at least its
+     * {@link #endpoint}. Each method checks its argument at once, but none contacts the store. Not thread-safe.
+     */
     public static final class Builder {
 
         private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -157,9 +160,14 @@ public final class S3Settings {
         private Builder() {}
 
         /**
-         * Sets the endpoint of another store than Amazon S3.
+         * Sets the address of an object store other than Amazon S3. This also changes the default of {@link #pathStyle}
+         * to true.
          *
-         * @throws IllegalArgumentException if it is not {@code http} or {@code https} with a host, and an optional port and path
+         * <p>Default: Amazon S3.
+         *
+         * @param endpoint an {@code http} or {@code https} URL with a host. It may have a port and a path
+         * @throws IllegalArgumentException if the URL has another scheme, has no host, or has a user, a query or a
+         *     fragment
          */
         public Builder endpoint(URI endpoint) {
             boolean web =
@@ -169,14 +177,22 @@ public final class S3Settings {
                     && endpoint.getRawFragment() == null;
             // The message does not contain the endpoint, which may include a password.
             if (!web || !bare || endpoint.getHost() == null) {
-                throw new IllegalArgumentException(
-                        "endpoint: not usable (expected: http://host:port or https://host:port, with or without a path)");
+                throw new IllegalArgumentException("endpoint: not usable"
+                        + " (expected: http://host:port or https://host:port, with or without a path)");
             }
             this.endpoint = Optional.of(endpoint);
             return this;
         }
 
-        /** Sets the region of the buckets. Default: {@code AWS_REGION}; without an {@link #endpoint}, what else the SDK finds; {@code us-east-1}. */
+        /**
+         * Sets the region of the buckets, for which requests are signed.
+         *
+         * <p>Default: the region that the system property {@code aws.region}, or the variable {@code AWS_REGION} or
+         * {@code AWS_DEFAULT_REGION} names. If there is none and no {@link #endpoint}, that of the AWS profile or of
+         * the machine. Otherwise {@code us-east-1}.
+         *
+         * @throws IllegalArgumentException if the region is blank
+         */
         public Builder region(String region) {
             if (region.isBlank()) {
                 throw new IllegalArgumentException("region: blank (expected: for example eu-central-1)");
@@ -185,46 +201,86 @@ public final class S3Settings {
             return this;
         }
 
-        /** Sets whether URLs contain the bucket in their path instead of the host name. Default: true with an {@link #endpoint}. */
+        /**
+         * Sets whether a URL has the bucket in its path instead of its host name. Stores that have no DNS name for each
+         * bucket need the path.
+         *
+         * <p>Default: true if an {@link #endpoint} is set, and false for Amazon S3.
+         */
         public Builder pathStyle(boolean pathStyle) {
             this.pathStyle = Optional.of(pathStyle);
             return this;
         }
 
         /**
-         * Sets the credentials. Default: what the SDK finds.
+         * Sets the source of the credentials, for a host that keeps them itself, for example in a keystore.
          *
-         * @param credentials called for each request on its thread, so that changed credentials are used at once
+         * <p>Default: the credentials that the AWS SDK finds, such as those of environment variables, a profile or the
+         * role of the machine.
+         *
+         * @param credentials called for each request, on the thread of that request, so that changed credentials are
+         *     used at once
          */
         public Builder credentials(Supplier<S3Credentials> credentials) {
             this.credentials = Optional.of(requireNonNull(credentials, "credentials"));
             return this;
         }
 
-        /** Sets the timeout for connecting. Default: 10 s. */
+        /**
+         * Sets how long it may take to open a connection to the store. A shorter timeout notices sooner that the store
+         * cannot be reached.
+         *
+         * <p>Default: 10 s.
+         *
+         * @throws IllegalArgumentException if the timeout is 0 or less
+         */
         public Builder connectTimeout(Duration connectTimeout) {
             this.connectTimeout = positive("connectTimeout", connectTimeout);
             return this;
         }
 
         /**
-         * Sets the timeout for one attempt of a request, and for each read of a response. A request with a body gets a sixtieth of the
-         * timeout more for each MiB, and the completion of an upload a multiple of it. Default: 60 s.
+         * Sets the timeout for one attempt of a request, and for each read of a response. Raise it for a slow store or
+         * network.
+         *
+         * <p>Default: 60 s.
+         *
+         * <p>A request with a body gets a sixtieth of the timeout more for each MiB, which is 1 s by default. The
+         * completion of an upload gets a multiple of the timeout.
+         *
+         * @throws IllegalArgumentException if the timeout is 0 or less
          */
         public Builder requestTimeout(Duration requestTimeout) {
             this.requestTimeout = positive("requestTimeout", requestTimeout);
             return this;
         }
 
-        /** Sets how often a request is attempted that gets no response or a 5xx response; 1 to 20. Default: 4. */
+        /**
+         * Sets how often a request is attempted if it gets no response or a 5xx response. The same number limits the
+         * attempts of a download that makes no progress. More attempts bridge short faults of the store;
+         * {@code BackupsBuilder.maxWait} is the setting for long ones.
+         *
+         * <p>Default: 4.
+         *
+         * @param attempts 1 to 20, including the first attempt
+         * @throws IllegalArgumentException if the number is out of range
+         */
         public Builder attempts(int attempts) {
             this.attempts = between("attempts", attempts, MAX_ATTEMPTS);
             return this;
         }
 
         /**
-         * Sets the largest number of connections; 1 to 1,000. They are opened when they are needed. Each shard that is read holds one to
-         * its end, so a job fails if there are fewer than {@code BackupsBuilder.parallelShards}. Default: 400.
+         * Sets the largest number of connections to the store. They are opened only when they are needed. Lower it if
+         * the store or a proxy limits the connections of a client.
+         *
+         * <p>Default: 400, which is enough for six jobs with 64 parallel shards each.
+         *
+         * <p>Each shard that is being read holds a connection until its end, so a job fails if there are fewer
+         * connections than {@code BackupsBuilder.parallelShards}.
+         *
+         * @param maxConnections 1 to 1,000
+         * @throws IllegalArgumentException if the number is out of range
          */
         public Builder maxConnections(int maxConnections) {
             this.maxConnections = between("maxConnections", maxConnections, MAX_CONNECTIONS);
@@ -232,23 +288,36 @@ public final class S3Settings {
         }
 
         /**
-         * Does what {@code BackupsBuilder.allowUnconditionalStore()} does. Either call is enough.
+         * Accepts a store that has no conditional writes. On such a store, two backups that use the same id at the same
+         * time can overwrite each other, and neither notices.
+         *
+         * <p>Default: such a store is refused.
+         *
+         * <p>{@code BackupsBuilder.allowUnconditionalStore()} is the same switch, and either call is enough.
          */
         public Builder allowUnconditionalStore() {
             return allowUnconditionalStore(true);
         }
 
-        /** Does the same, or takes it back. */
+        /**
+         * Sets whether a store without conditional writes is accepted, as {@link #allowUnconditionalStore()} describes.
+         * {@code false} does not take back what was allowed in the {@code BackupsBuilder}.
+         *
+         * <p>Default: {@code false}.
+         */
         public Builder allowUnconditionalStore(boolean allowed) {
             this.unconditionalAllowed = allowed;
             return this;
         }
 
         /**
-         * Asks the store to encrypt each object, as the policies of some buckets demand. Default: {@code aws:kms} with a {@link #kmsKey}, otherwise
-         * what the bucket does by itself.
+         * Asks the store to encrypt each object, as the policies of some buckets demand. The store can still read the
+         * data; {@code BackupsBuilder.encryptTo} encrypts it before it leaves the node.
          *
-         * @param algorithm {@code AES256}, {@code aws:kms} or {@code aws:kms:dsse}, in any case
+         * <p>Default: {@code aws:kms} if a {@link #kmsKey} is set, and otherwise whatever the bucket does by itself.
+         *
+         * @param algorithm {@code AES256}, {@code aws:kms} or {@code aws:kms:dsse}, in upper or lower case
+         * @throws IllegalArgumentException if the algorithm is none of these
          */
         public Builder encryption(String algorithm) {
             this.encryption = Optional.of(ALGORITHMS.stream()
@@ -260,9 +329,14 @@ public final class S3Settings {
         }
 
         /**
-         * Asks the store to encrypt each object with a KMS key. Default: none.
+         * Asks the store to encrypt each object with this KMS key. {@link #build()} throws an
+         * {@link IllegalArgumentException} if the {@link #encryption} is {@code AES256}.
          *
-         * @param key its ARN, which is what policies compare, or its id or alias
+         * <p>Default: no key is named, so the store chooses.
+         *
+         * @param key the ARN, the id or the alias of the key. Prefer the ARN, because that is what the policies of
+         *     buckets compare
+         * @throws IllegalArgumentException if the key is not 1 to 2,048 visible ASCII characters
          */
         public Builder kmsKey(String key) {
             this.kmsKey =
@@ -271,9 +345,14 @@ public final class S3Settings {
         }
 
         /**
-         * Sets the storage class of archives. Manifests and other small files keep that of the bucket. Default: that of the bucket.
+         * Sets the storage class of archives, and of the pieces of incremental backups and their lists, for example to
+         * store them more cheaply. Manifests and other small files keep the class of the bucket.
          *
-         * @param name such as {@code STANDARD_IA} or {@code GLACIER_IR}, in any case
+         * <p>Default: the class of the bucket.
+         *
+         * @param name a class such as {@code STANDARD_IA} or {@code GLACIER_IR}, in upper or lower case. Only the store
+         *     knows whether it exists
+         * @throws IllegalArgumentException if the name is not 1 to 64 letters, digits or {@code . _ -}
          */
         public Builder storageClass(String name) {
             this.storageClass =
@@ -283,9 +362,9 @@ public final class S3Settings {
         }
 
         /**
-         * Returns the settings.
+         * Returns the settings. Later changes of this builder do not affect them.
          *
-         * @throws IllegalArgumentException if there is a KMS key, and the encryption is {@code AES256}
+         * @throws IllegalArgumentException if a {@link #kmsKey} is set and the {@link #encryption} is {@code AES256}
          */
         public S3Settings build() {
             if (kmsKey.isPresent() && encryption.equals(Optional.of("AES256"))) {
