@@ -49,10 +49,13 @@ class ArchitectureTest {
     private static final String TOOL = "dev.outrigger.backup.tool..";
     private static final String EXAMPLES = "dev.outrigger.example..";
 
-    /** The layers of docs/design/architecture.md. A package that no layer names falls into the default of its module. */
+    /**
+     * The layers of docs/design/architecture.md. A package belongs to the first layer that names it. If none does, it
+     * belongs to the features in the module backup, and to the model elsewhere.
+     */
     private enum Layer {
         FOUNDATION("concurrent..", "file..", "json..", "log..", "schema..", "secrets..", "settings..", "text.."),
-        MODEL,
+        MODEL("ops.internal.."),
         ROUTES("ops.*.."),
         SERVER("netty.."),
         BACKUP_STORAGE(
