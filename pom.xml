@@ -1,12 +1,14 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>dev.outrigger</groupId>
     <artifactId>outrigger</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <!-- The number is in .mvn/maven.config, where examples/hosts finds it too: those modules do not have this parent. -->
+    <version>${revision}</version>
     <packaging>pom</packaging>
 
     <name>Outrigger</name>
@@ -21,7 +23,23 @@
         </license>
     </licenses>
 
+    <!-- Maven Central demands these three. The profile "release" requires their properties, and other builds leave them out. -->
+    <url>${release.url}</url>
+    <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
+         child.scm.url.inherit.append.path="false">
+        <connection>scm:git:${release.git}</connection>
+        <developerConnection>scm:git:${release.git}</developerConnection>
+        <url>${release.url}</url>
+    </scm>
+    <developers>
+        <developer>
+            <name>${release.developer}</name>
+            <email>${release.email}</email>
+        </developer>
+    </developers>
+
     <modules>
+        <module>core/bom</module>
         <module>core</module>
         <module>netty-http/libraries</module>
         <module>netty-http</module>
@@ -35,6 +53,15 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- Fixed, so that the same sources give the same jars, byte by byte. -->
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+
+        <!-- A module that is published says false. This parent is not: a published POM is flattened, and needs none. -->
+        <skipPublishing>true</skipPublishing>
+        <cyclonedx.skip>${skipPublishing}</cyclonedx.skip>
+        <flatten.skip>${skipPublishing}</flatten.skip>
+        <gpg.skip>${skipPublishing}</gpg.skip>
+        <maven.deploy.skip>${skipPublishing}</maven.deploy.skip>
+        <maven.install.skip>${skipPublishing}</maven.install.skip>
+        <maven.source.skip>${skipPublishing}</maven.source.skip>
 
         <!-- exec:java visits every module; all but the example that was asked for skip it, and even a skipped one wants a class. -->
         <exec.skip>true</exec.skip>
@@ -84,21 +111,30 @@
         <nullaway.version>0.14.3</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
+        <antrun-plugin.version>3.2.0</antrun-plugin.version>
+        <central-publishing-plugin.version>0.12.0</central-publishing-plugin.version>
         <checkstyle-plugin.version>3.6.0</checkstyle-plugin.version>
         <clean-plugin.version>3.5.0</clean-plugin.version>
         <compiler-plugin.version>3.16.0</compiler-plugin.version>
+        <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
         <dependency-plugin.version>3.11.0</dependency-plugin.version>
         <deploy-plugin.version>3.1.4</deploy-plugin.version>
         <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
         <!-- The last that runs with Maven 3.8. -->
         <exec-plugin.version>3.6.4</exec-plugin.version>
+        <!-- The last that runs with Maven 3.8. -->
+        <flatten-plugin.version>1.8.0</flatten-plugin.version>
+        <gpg-plugin.version>3.2.8</gpg-plugin.version>
         <install-plugin.version>3.1.4</install-plugin.version>
         <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
         <jar-plugin.version>3.5.0</jar-plugin.version>
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
+        <!-- It never runs: the tool takes the standard texts of licences from its jar. The last for Maven 3.8. -->
+        <license-plugin.version>2.7.1</license-plugin.version>
         <resources-plugin.version>3.5.0</resources-plugin.version>
         <shade-plugin.version>3.6.2</shade-plugin.version>
         <site-plugin.version>3.21.0</site-plugin.version>
+        <source-plugin.version>3.4.0</source-plugin.version>
         <spotless-plugin.version>3.11.0</spotless-plugin.version>
         <surefire-plugin.version>3.6.1</surefire-plugin.version>
     </properties>
@@ -367,6 +403,10 @@
                 <directory>src/main/resources</directory>
             </resource>
             <resource>
+                <directory>src/main/resources-filtered</directory>
+                <filtering>true</filtering>
+            </resource>
+            <resource>
                 <directory>${maven.multiModuleProjectDirectory}</directory>
                 <includes>
                     <include>LICENSE</include>
@@ -376,6 +416,11 @@
         </resources>
         <pluginManagement>
             <plugins>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-antrun-plugin</artifactId>
+                    <version>${antrun-plugin.version}</version>
+                </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-clean-plugin</artifactId>
@@ -395,9 +440,6 @@
                             <id>default-compile</id>
                             <configuration>
                                 <failOnWarning>true</failOnWarning>
-                                <!-- As in the JDK: names of local variables and parameters would make the jars a tenth larger. -->
-                                <debuglevel>lines,source</debuglevel>
-                                <parameters>false</parameters>
                                 <compilerArgs combine.children="append">
                                     <arg>-Xlint:all</arg>
                                     <!-- Otherwise the JVM generates code for each concatenation at its first use, which delays the start. -->
@@ -463,6 +505,13 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>${jar-plugin.version}</version>
+                    <configuration>
+                        <archive>
+                            <manifest>
+                                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                            </manifest>
+                        </archive>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -472,6 +521,15 @@
                         <doclint>all,-missing</doclint>
                         <failOnWarnings>true</failOnWarnings>
                         <quiet>true</quiet>
+                        <!-- Otherwise it links to pages of our other modules below the URL of the project, where there are none. -->
+                        <detectOfflineLinks>false</detectOfflineLinks>
+                        <!-- What no host can import. examples/packaging/release.sh compares the rest with the descriptors of the modules. -->
+                        <excludePackageNames>*.internal,*.internal.*,*.accesslog,*.backup.store,*.backup.store.*,*.concurrent,*.library,*.log,*.openapi,*.ops.*,*.text,*.version</excludePackageNames>
+                        <archive>
+                            <manifest>
+                                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                            </manifest>
+                        </archive>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -488,6 +546,18 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-site-plugin</artifactId>
                     <version>${site-plugin.version}</version>
+                </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-source-plugin</artifactId>
+                    <version>${source-plugin.version}</version>
+                    <configuration>
+                        <archive>
+                            <manifest>
+                                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                            </manifest>
+                        </archive>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -511,6 +581,11 @@
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>exec-maven-plugin</artifactId>
                     <version>${exec-plugin.version}</version>
+                </plugin>
+                <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>flatten-maven-plugin</artifactId>
+                    <version>${flatten-plugin.version}</version>
                 </plugin>
             </plugins>
         </pluginManagement>
@@ -542,16 +617,54 @@
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>
             </plugin>
+            <!-- Writes the POM that is installed and published: with the version in place of its property, and without the parent and
+                 the libraries of tests. It runs late, so that the quick start does not download it. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>flatten-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>flatten</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>flatten</goal>
+                        </goals>
+                    </execution>
+                </executions>
+                <configuration>
+                    <outputDirectory>${project.build.directory}</outputDirectory>
+                    <updatePomFile>true</updatePomFile>
+                    <pomElements>
+                        <name>expand</name>
+                        <description>expand</description>
+                    </pomElements>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-source-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>sources</id>
+                        <goals>
+                            <goal>jar-no-fork</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-javadoc-plugin</artifactId>
-                <!-- For javadoc:aggregate, which documents what a host can import of all published modules. -->
-                <inherited>false</inherited>
-                <configuration>
-                    <overview>${project.basedir}/docs/overview.html</overview>
-                    <!-- Packages that are only exported to our own modules. -->
-                    <excludePackageNames>dev.outrigger.*.internal,dev.outrigger.accesslog,dev.outrigger.concurrent,dev.outrigger.openapi,dev.outrigger.ops.*</excludePackageNames>
-                </configuration>
+                <executions>
+                    <!-- For javadoc:aggregate, which documents what a host can import of all published modules. -->
+                    <execution>
+                        <id>default-cli</id>
+                        <inherited>false</inherited>
+                        <configuration>
+                            <overview>${project.basedir}/docs/overview.html</overview>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>
@@ -740,6 +853,160 @@
                                 </additionalClasspathDependency>
                             </additionalClasspathDependencies>
                         </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
+        <!-- Adds what a public repository expects. CONTRIBUTING.md lists what it needs. -->
+        <profile>
+            <id>release</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>owner</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireProperty>
+                                            <property>release.url</property>
+                                            <regex>https?://\S+</regex>
+                                            <message>release.url: not set (expected: the URL of the project's page)</message>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>release.git</property>
+                                            <regex>\S+</regex>
+                                            <message>release.git: not set (expected: the URL that git clones)</message>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>release.developer</property>
+                                            <regex>.*\S.*</regex>
+                                            <message>release.developer: not set (expected: the name of who publishes)</message>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>release.email</property>
+                                            <regex>\S+@\S+</regex>
+                                            <message>release.email: not set (expected: the email address of who publishes)</message>
+                                        </requireProperty>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>flatten-maven-plugin</artifactId>
+                        <configuration>
+                            <pomElements>
+                                <url>expand</url>
+                                <scm>expand</scm>
+                                <developers>expand</developers>
+                            </pomElements>
+                        </configuration>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-javadoc-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>javadoc-jar</id>
+                                <goals>
+                                    <goal>jar</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <!-- Maven Central wants Javadoc for each jar. Where there is no API, it takes a README instead. -->
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-jar-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>javadoc-placeholder</id>
+                                <goals>
+                                    <goal>jar</goal>
+                                </goals>
+                                <configuration>
+                                    <classifier>javadoc</classifier>
+                                    <classesDirectory>${project.basedir}/src/javadoc-placeholder</classesDirectory>
+                                    <skipIfEmpty>true</skipIfEmpty>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <version>${cyclonedx-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <id>sbom</id>
+                                <goals>
+                                    <goal>makeBom</goal>
+                                </goals>
+                                <configuration>
+                                    <outputFormat>json</outputFormat>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-gpg-plugin</artifactId>
+                        <version>${gpg-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <id>sign</id>
+                                <goals>
+                                    <goal>sign</goal>
+                                </goals>
+                                <configuration>
+                                    <!-- Reads the key from the environment, so that it needs neither gpg nor a key ring. -->
+                                    <signer>bc</signer>
+                                    <useAgent>false</useAgent>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
+        <!-- With "release", makes deploy upload to Maven Central. Nothing is public until the owner publishes the upload there. -->
+        <profile>
+            <id>central</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>no-snapshot</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireReleaseVersion>
+                                            <message>version: ${project.version} (expected: one without -SNAPSHOT in .mvn/maven.config)</message>
+                                        </requireReleaseVersion>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.sonatype.central</groupId>
+                        <artifactId>central-publishing-maven-plugin</artifactId>
+                        <version>${central-publishing-plugin.version}</version>
+                        <extensions>true</extensions>
                     </plugin>
                 </plugins>
             </build>

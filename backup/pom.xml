@@ -7,13 +7,17 @@
     <parent>
         <groupId>dev.outrigger</groupId>
         <artifactId>outrigger</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>outrigger-backup</artifactId>
 
     <name>Outrigger Backup</name>
     <description>Puts a node's shards into a directory or a bucket and brings them back</description>
+
+    <properties>
+        <skipPublishing>false</skipPublishing>
+    </properties>
 
     <dependencies>
         <dependency>

@@ -7,13 +7,17 @@
     <parent>
         <groupId>dev.outrigger</groupId>
         <artifactId>outrigger</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>outrigger-core</artifactId>
 
     <name>Outrigger Core</name>
     <description>What a host implements and what an answer is made of: health, shards, metrics, routes</description>
+
+    <properties>
+        <skipPublishing>false</skipPublishing>
+    </properties>
 
     <dependencies>
         <dependency>

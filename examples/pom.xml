@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.outrigger</groupId>
         <artifactId>outrigger</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>outrigger-examples</artifactId>
@@ -120,8 +120,6 @@
     </profiles>
 
     <properties>
-        <maven.deploy.skip>true</maven.deploy.skip>
-        <maven.install.skip>true</maven.install.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
     </properties>
 </project>

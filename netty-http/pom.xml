@@ -7,13 +7,17 @@
     <parent>
         <groupId>dev.outrigger</groupId>
         <artifactId>outrigger</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>outrigger-netty-http</artifactId>
 
     <name>Outrigger Netty HTTP</name>
     <description>The sidecar's front door: a small HTTP server on Netty</description>
+
+    <properties>
+        <skipPublishing>false</skipPublishing>
+    </properties>
 
     <dependencies>
         <dependency>

@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.outrigger</groupId>
         <artifactId>outrigger-examples</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>outrigger-example-benchmarks</artifactId>

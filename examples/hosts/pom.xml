@@ -8,7 +8,7 @@
          put below those that the host has. -->
     <groupId>dev.outrigger.hosts</groupId>
     <artifactId>outrigger-hosts</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
 
     <name>Outrigger Hosts</name>
@@ -50,7 +50,7 @@
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-test-support</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>test</scope>
         </dependency>
     </dependencies>

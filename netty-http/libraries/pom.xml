@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.outrigger</groupId>
         <artifactId>outrigger</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
 
@@ -18,6 +18,10 @@
 
     <name>Outrigger Netty Libraries</name>
     <description>The Netty artifacts that outrigger-netty-http needs, where the host has none</description>
+
+    <properties>
+        <skipPublishing>false</skipPublishing>
+    </properties>
 
     <dependencies>
         <!-- Single artifacts, so that they stay consistent when a host's own BOM says another version, down to 4.1.86. -->
@@ -42,22 +46,4 @@
             <scope>runtime</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <!-- The jar has no content to license or to identify, and every host carries it. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-jar-plugin</artifactId>
-                <configuration>
-                    <archive>
-                        <addMavenDescriptor>false</addMavenDescriptor>
-                    </archive>
-                    <excludes>
-                        <exclude>META-INF/LICENSE</exclude>
-                    </excludes>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
 </project>

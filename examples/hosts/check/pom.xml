@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.outrigger.hosts</groupId>
         <artifactId>outrigger-hosts</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>outrigger-host-check</artifactId>
@@ -20,7 +20,7 @@
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-netty-http</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>provided</scope>
         </dependency>
         <dependency>

@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.outrigger.hosts</groupId>
         <artifactId>outrigger-hosts</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>outrigger-host-engines</artifactId>
@@ -44,13 +44,13 @@
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-backup</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-netty-http</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -62,7 +62,7 @@
         <dependency>
             <groupId>dev.outrigger.hosts</groupId>
             <artifactId>outrigger-host-check</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>test</scope>
         </dependency>
     </dependencies>

@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.outrigger.hosts</groupId>
         <artifactId>outrigger-hosts</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>outrigger-host-kafka</artifactId>
@@ -56,7 +56,7 @@
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-netty-http</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
         </dependency>
         <!-- Shows warnings and errors. Of the version that the host has. -->
         <dependency>
@@ -69,7 +69,7 @@
         <dependency>
             <groupId>dev.outrigger.hosts</groupId>
             <artifactId>outrigger-host-check</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>test</scope>
         </dependency>
     </dependencies>

@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.outrigger.hosts</groupId>
         <artifactId>outrigger-hosts</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>outrigger-host-registries</artifactId>
@@ -45,13 +45,13 @@
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-netty-http</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>dev.outrigger.hosts</groupId>
             <artifactId>outrigger-host-check</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>test</scope>
         </dependency>
 

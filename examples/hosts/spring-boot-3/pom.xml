@@ -13,7 +13,7 @@
 
     <groupId>dev.outrigger.hosts</groupId>
     <artifactId>outrigger-host-spring-boot-3</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
 
     <name>Outrigger Hosts: Spring Boot 3</name>
     <description>A service on Spring Boot 3 with the sidecar in its process</description>
@@ -40,19 +40,19 @@
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-netty-http</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
         </dependency>
 
         <dependency>
             <groupId>dev.outrigger.hosts</groupId>
             <artifactId>outrigger-host-check</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-test-support</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${revision}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

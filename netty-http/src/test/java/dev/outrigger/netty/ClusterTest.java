@@ -23,6 +23,7 @@ import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.ShardVisitor;
+import dev.outrigger.testing.ProjectFiles;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -443,7 +444,8 @@ final class ClusterTest {
             assertThat(status(sidecar).replaceFirst("\"uptime_seconds\":[0-9]+", "\"uptime_seconds\":0"))
                     .isEqualTo("{\"health\":\"healthy\",\"message\":\"All is well\",\"auth_enabled\":false,"
                             + "\"swarm_mode\":false,\"secret_store\":{\"stale\":false},\"node_id\":\"node-1\","
-                            + "\"version\":\"1.2\",\"uptime_seconds\":0,\"lifecycle\":\"running\","
+                            + "\"version\":\"1.2\",\"outrigger_version\":\"" + ProjectFiles.version() + "\","
+                            + "\"uptime_seconds\":0,\"lifecycle\":\"running\","
                             + "\"cluster\":{\"members\":2,\"self\":\"a:1\",\"not_well\":[],\"missing_shards\":{\"count\":0,\"ids\":[]},"
                             + "\"nodes\":[{\"address\":\"a:1\",\"status\":\"up\",\"answers\":true,\"health\":\"healthy\","
                             + "\"ready\":true,\"restart_safe\":true,\"leading\":0,\"open\":0,\"impaired\":0},"

@@ -13,6 +13,7 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.version.OutriggerVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -37,6 +38,7 @@ public final class StatusRoute implements Handler {
                             .field("secret_store", JsonSchema.object().field("stale", JsonSchema.bool()))
                             .field("node_id", JsonSchema.string())
                             .field("version", JsonSchema.string())
+                            .field("outrigger_version", JsonSchema.string())
                             .field("uptime_seconds", JsonSchema.integer())
                             .field("lifecycle", lifecycleSchema())
                             .field("cluster", ClusterHealthJson.SCHEMA.nullable())
@@ -46,6 +48,7 @@ public final class StatusRoute implements Handler {
                             .optional("previous_run", PreviousRun.SCHEMA)
                             .named("Status"));
 
+    private final String outriggerVersion = OutriggerVersion.get();
     private final Node node;
     private final Supplier<HealthReport> latest;
     private final Supplier<Optional<ClusterHealth>> cluster;
@@ -127,6 +130,7 @@ public final class StatusRoute implements Handler {
                     .object("secret_store", store -> store.field("stale", secretsAreStale.getAsBoolean()))
                     .field("node_id", node.nodeId())
                     .field("version", node.version())
+                    .field("outrigger_version", outriggerVersion)
                     .field("uptime_seconds", report.uptime().toSeconds())
                     .field("lifecycle", lifecycle(report.lifecycle(), leaveHasFailed.getAsBoolean()))
                     .optionalObject("cluster", clusterHealth, ClusterHealthJson::write)

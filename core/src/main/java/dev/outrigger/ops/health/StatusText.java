@@ -17,6 +17,7 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.log.Log;
 import dev.outrigger.shard.ShardCounts;
+import dev.outrigger.version.OutriggerVersion;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ import java.util.function.Supplier;
  *   shards    4 here, all well
  *   backup    the last one that this node remembers was completed 20 h ago
  *   jobs      none runs
+ *   sidecar   Outrigger x.y.z
  *   see       /ready?verbose for the checks, and / for all routes
  * </pre>
  */
@@ -51,6 +53,7 @@ public final class StatusText implements Handler {
     private static final int MAX_MEMBERS = 20;
     private static final int MAX_STEPS = 3;
 
+    private final String outriggerVersion = OutriggerVersion.get();
     private final Node node;
     private final Supplier<HealthReport> latest;
     private final Supplier<Optional<ClusterHealth>> cluster;
@@ -124,6 +127,7 @@ public final class StatusText implements Handler {
                 table.add(name, text);
             }
         });
+        table.add("sidecar", "Outrigger " + outriggerVersion);
         table.add(
                 "see",
                 node.pathPrefix() + "/ready?verbose for the checks, and " + node.pathPrefix() + "/ for all routes");

@@ -1,5 +1,7 @@
 package dev.outrigger.testing;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -16,5 +18,11 @@ public final class ProjectFiles {
             }
         }
         throw new IllegalStateException("working directory: outside of the project (expected: that of a module)");
+    }
+
+    /** Returns the version that Maven builds. */
+    public static String version() {
+        // Tests get the properties of Maven's command line, which include those of .mvn/maven.config.
+        return requireNonNull(System.getProperty("revision"), "revision: not set (expected: a test that Maven runs)");
     }
 }

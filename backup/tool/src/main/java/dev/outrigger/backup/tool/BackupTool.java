@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.encryption.Identities;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.version.OutriggerVersion;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -10,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -163,8 +163,7 @@ public final class BackupTool {
 
     private void execute(CommandLine line, Invocation invocation, Output output) throws IOException {
         if (version) {
-            output.line(
-                    NAME + " " + Objects.toString(BackupTool.class.getPackage().getImplementationVersion(), "unknown"));
+            output.line(NAME + " " + OutriggerVersion.get());
         } else if (!help && line.getCommand() instanceof LocationCommand command) {
             TypedPaths paths = new TypedPaths(invocation);
             Location location = paths.location(command.location());

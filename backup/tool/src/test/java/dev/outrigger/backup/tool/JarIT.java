@@ -5,18 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.testing.AgeKey;
+import dev.outrigger.testing.ProjectFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the jar that the build has made, without a locale. */
 @Tag("jar")
 class JarIT extends ToolTestBase {
 
     private static final String JAR = System.getProperty("tool.jar");
+    private static final String LICENSES = "META-INF/licenses/";
 
     /** By way of a shell, since this JVM may be unable to name such files too. */
     @Test
@@ -69,15 +77,65 @@ class JarIT extends ToolTestBase {
     }
 
     @Test
+    void theJarTellsItsVersion() throws Exception {
+        assertThat(Run.of(Run.java(home, "-jar", JAR, "--version")).succeeded().out())
+                .isEqualToIgnoringNewLines("outrigger-backup-tool " + ProjectFiles.version());
+    }
+
+    @Test
     void theJarKeepsTheNoticesAndServicesOfItsLibraries() throws IOException {
         try (JarFile jar = new JarFile(JAR)) {
-            assertThat(text(jar, "NOTICE")).contains("Jackson", "HttpClient");
-            assertThat(text(jar, "NOTICE.txt")).contains("Commons Compress", "AWS SDK");
-            assertThat(text(jar, "LICENSE.txt")).contains("Apache License", "QOS.ch");
-            assertThat(text(jar, "THIRD-PARTY.txt")).contains("zstd-jni", "jagged");
+            assertThat(text(jar, "licenses/jackson-core/NOTICE")).contains("Jackson");
+            assertThat(text(jar, "licenses/httpclient5/NOTICE")).contains("HttpClient");
+            assertThat(text(jar, "licenses/commons-compress/NOTICE.txt")).contains("Commons Compress");
+            assertThat(text(jar, "licenses/s3/NOTICE.txt")).contains("AWS SDK");
+            assertThat(text(jar, "licenses/slf4j-api/LICENSE.txt")).contains("QOS.ch");
             assertThat(text(jar, "services/software.amazon.awssdk.http.SdkHttpService"))
                     .contains("apache5");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zstd-jni, Luben Karavelov, Redistributions in binary form",
+        "zstandard, Meta Platforms, Neither the name of Facebook",
+        "progressbar, Tongfei Chen, Permission is hereby granted"
+    })
+    void aLibraryWithoutALicenceInItsJarGetsTheTextWithItsCopyright(String library, String holder, String terms)
+            throws IOException {
+        try (JarFile jar = new JarFile(JAR)) {
+            assertThat(text(jar, "licenses/" + library + "-LICENSE.txt"))
+                    .contains(holder, terms)
+                    .doesNotContain("${");
+        }
+    }
+
+    @Test
+    void eachBundledLibraryHasALicence() throws IOException {
+        try (JarFile jar = new JarFile(JAR)) {
+            List<String> entries = jar.stream()
+                    .map(JarEntry::getName)
+                    .filter(name -> name.startsWith(LICENSES) && !name.equals(LICENSES))
+                    .map(name -> name.substring(LICENSES.length()))
+                    .toList();
+            // The build makes a directory for each library. The jar lacks those that have stayed empty.
+            List<String> libraries = Stream.of(Path.of(JAR)
+                            .resolveSibling("classes/" + LICENSES)
+                            .toFile()
+                            .listFiles(File::isDirectory))
+                    .map(File::getName)
+                    .toList();
+
+            assertThat(libraries).contains("zstd-jni", "progressbar", "jackson-core");
+            assertThat(libraries)
+                    .filteredOn(library -> entries.stream().noneMatch(entry -> isLicenceOf(library, entry)))
+                    .as("libraries without a licence (add them to src/build/licenses.xml); MIT-0 asks for none")
+                    .containsExactly("reactive-streams");
+        }
+    }
+
+    private static boolean isLicenceOf(String library, String entry) {
+        return entry.startsWith(library + "/LICENSE") || library.startsWith(entry.replace("-LICENSE.txt", ""));
     }
 
     private static String text(JarFile jar, String name) throws IOException {

@@ -113,6 +113,7 @@ function render() {
     show(box, h('h1', {}, title), reason && h('p', {}, reason));
     document.title = `${title} · ${state.status?.node_id ?? 'Outrigger'}`;
     show(document.getElementById('node'), nodeName(state.status));
+    show(document.getElementById('sidecar'), state.status && h('small', {}, `Outrigger ${state.status.outrigger_version}`));
     show(document.getElementById('views'), Object.entries(VIEWS)
         .filter(([, view]) => view.title && isHere(view))
         .map(([path, view]) => h('a', { href: `#/${path}`, 'aria-current': path === name && 'page' }, view.title)));
