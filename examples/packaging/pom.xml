@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
 
-    <!-- The build of a node that knows only the README. It is no module of this project: check.sh completes it in another directory. -->
+    <!-- The build of a node that knows only the README. It is no module of this project: check.sh and release.sh complete it in another directory. -->
     <groupId>com.example</groupId>
     <artifactId>node</artifactId>
     <!-- Lower than that of every library. Each jar has it in its manifest. -->
@@ -15,9 +15,7 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     </properties>
 
-    <dependencies>
-        <!-- those of the README -->
-    </dependencies>
+    <!-- the dependencies of the manual -->
 
     <build>
         <plugins>
