@@ -41,6 +41,9 @@ module dev.outrigger.core {
             dev.outrigger.netty;
     exports dev.outrigger.metrics.internal to
             dev.outrigger.netty;
+    exports dev.outrigger.naming to
+            dev.outrigger.backup,
+            dev.outrigger.netty;
     exports dev.outrigger.openapi to
             dev.outrigger.netty;
     exports dev.outrigger.ops.admin to
@@ -48,6 +51,9 @@ module dev.outrigger.core {
     exports dev.outrigger.ops.cluster to
             dev.outrigger.netty;
     exports dev.outrigger.ops.health to
+            dev.outrigger.netty;
+    exports dev.outrigger.ops.internal to
+            dev.outrigger.backup,
             dev.outrigger.netty;
     exports dev.outrigger.ops.scrape to
             dev.outrigger.netty;

@@ -47,9 +47,12 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.log.Log;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.Extension;
 import dev.outrigger.ops.Registrar;
 import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.ops.internal.LibraryContext;
+import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
@@ -83,6 +86,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Jobs run while the sidecar runs.
  * Jobs that were interrupted by the end of the last process continue first.
  *
+ * <p>If the host has a check named {@code backup-latest} or {@code backup-locations}, or a route at {@code /replacement} below the prefix
+ * of the admin API, it keeps them. The library's get another name or path, which a warning and {@code GET /api/v1/status} tell.
+ *
  * <p>Safe for use by any thread. Can be installed in one sidecar.
  */
 public final class Backups implements Extension, AutoCloseable {
@@ -106,6 +112,9 @@ public final class Backups implements Extension, AutoCloseable {
 
     /** Whether the jobs that nobody requests are recorded. */
     private volatile boolean scheduled;
+
+    /** The names that checks and routes have in the sidecar, once it starts. */
+    private volatile LibraryNames names = LibraryNames.unchanged();
 
     private final WaitingBackups waitingBackups;
     private final BackupService backups;
@@ -143,7 +152,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .workers(WORKERS + hostWorkers + chosen.workers())
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
-        this.services = JobContexts.services(settings, stores, jobStores, queue, this::askMembers);
+        this.services = JobContexts.services(settings, stores, jobStores, queue, this::askMembers, () -> names);
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
@@ -214,7 +223,7 @@ public final class Backups implements Extension, AutoCloseable {
     @Override
     public void install(Registrar registrar) {
         BackupMetrics metrics = services.metrics();
-        registrar
+        new LibraryRegistrar(registrar)
                 .gate(services.restoreGate().gate())
                 .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, stateCheck)
                 .check(LocationCheck.NAME, LocationCheck.OPTIONS, locationCheck)
@@ -232,6 +241,7 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     private List<Route> routes(SidecarContext sidecar) {
+        names = LibraryContext.namesIn(sidecar);
         JobResponse jobs = new JobResponse(queue, sidecar, () -> started);
         List<Route> routes = new ArrayList<>(BackupRoutes.of(backups, jobs, sidecar));
         routes.addAll(topology.routes(jobs, sidecar));

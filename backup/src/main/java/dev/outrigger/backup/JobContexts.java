@@ -18,10 +18,12 @@ import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.naming.LibraryNames;
 import java.security.SecureRandom;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Creates what the jobs of one node share from its settings. */
 final class JobContexts {
@@ -30,7 +32,12 @@ final class JobContexts {
 
     /** Reads the recorded jobs, so that what they know is known before the first request. */
     static JobServices services(
-            BackupsBuilder settings, ObjectStores stores, JobStores jobStores, TaskQueue queue, OtherMembers members) {
+            BackupsBuilder settings,
+            ObjectStores stores,
+            JobStores jobStores,
+            TaskQueue queue,
+            OtherMembers members,
+            Supplier<LibraryNames> names) {
         BackupContext backup = new BackupContext(
                 settings.nodeId,
                 settings.writer(),
@@ -46,7 +53,8 @@ final class JobContexts {
                 new PieceSettings(
                         settings.policies::seriesLength,
                         PieceSettings.MAX_PIECE_BYTES,
-                        settings.stateDirectory.resolve(JobStores.PARTS)));
+                        settings.stateDirectory.resolve(JobStores.PARTS)),
+                names);
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         metrics.readResults(queue.tasks(BackupTask.TYPE), BackupTask::locationOf);

@@ -20,6 +20,7 @@ import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
+import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -85,6 +86,7 @@ final class TestCluster implements AutoCloseable {
         MemoryStore store = sharedStore.newClient();
         Backups backups;
         TestSidecar sidecar;
+        List<Route> hostRoutes = List.of();
         volatile boolean reachable;
 
         private Node(String name) throws IOException {
@@ -114,6 +116,7 @@ final class TestCluster implements AutoCloseable {
                     });
             backups = settings.apply(membership.apply(builder)).open();
             sidecar = new TestSidecar();
+            sidecar.hostRoutes.addAll(hostRoutes);
             backups.install(sidecar);
             sidecar.start();
             reachable = true;

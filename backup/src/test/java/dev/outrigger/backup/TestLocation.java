@@ -36,6 +36,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.testing.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
@@ -167,7 +168,8 @@ public final class TestLocation {
                 () -> START,
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
-                pieces);
+                pieces,
+                LibraryNames::unchanged);
     }
 
     /** Collects garbage, while some jobs are running. */

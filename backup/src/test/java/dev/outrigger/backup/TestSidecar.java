@@ -10,13 +10,17 @@ import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.internal.RouteClashes;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.http.internal.RouteTable.RouteMatch;
+import dev.outrigger.json.JsonWriter;
 import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.Registrar;
 import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.ops.internal.LibraryContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,13 +31,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A sidecar without a transport. Installs one extension, and handles requests on the caller's thread. */
-final class TestSidecar implements Registrar, SidecarContext {
+final class TestSidecar implements Registrar, LibraryContext {
 
     final ManualScheduler loop = new ManualScheduler();
     final Map<String, HealthCheck> checks = new HashMap<>();
     final List<ReadinessGate> gates = new ArrayList<>();
     final List<MetricsSource> sources = new ArrayList<>();
     final Map<String, Supplier<String>> statusLines = new HashMap<>();
+    final List<Route> hostRoutes = new ArrayList<>();
+    private final LibraryNames names = new LibraryNames(adminPrefix());
     private final List<Function<? super SidecarContext, ? extends List<Route>>> routes = new ArrayList<>();
     private final List<StartHook> startHooks = new ArrayList<>();
     private final List<ShutdownHook> shutdownHooks = new ArrayList<>();
@@ -41,6 +47,9 @@ final class TestSidecar implements Registrar, SidecarContext {
     private RouteTable table = RouteTable.of("", List.of());
     volatile Lifecycle lifecycle = Lifecycle.STARTING;
     volatile boolean laneClosed;
+
+    /** Whether the status does not tell which routes have moved. */
+    volatile boolean earlierRelease;
 
     TestSidecar() {
         this("");
@@ -54,8 +63,17 @@ final class TestSidecar implements Registrar, SidecarContext {
     TestSidecar listen() {
         List<Route> all = new ArrayList<>();
         routes.forEach(extension -> all.addAll(extension.apply(this)));
-        table = RouteTable.of("", all);
+        all.add(Route.get("/api/v1/status")
+                .handledBy(request -> Response.json(200, JsonWriter.object(this::writeStatus))));
+        all.addAll(hostRoutes);
+        table = RouteTable.of("", RouteClashes.resolve(all, hostRoutes, names));
         return this;
+    }
+
+    private void writeStatus(JsonWriter json) {
+        if (!earlierRelease) {
+            names.write(json);
+        }
     }
 
     TestSidecar start() {
@@ -150,6 +168,11 @@ final class TestSidecar implements Registrar, SidecarContext {
     public Registrar whenDrained(ShutdownHook work) {
         shutdownHooks.add(work);
         return this;
+    }
+
+    @Override
+    public LibraryNames names() {
+        return names;
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
+import dev.outrigger.http.internal.RouteClashes;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.log.LogQueue;
 import dev.outrigger.metrics.MetricFamily;
@@ -19,6 +20,7 @@ import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.RequestMetrics;
 import dev.outrigger.metrics.internal.StorageMetrics;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.netty.internal.dispatch.EndpointTable;
 import dev.outrigger.netty.internal.http1.RequestIds;
 import dev.outrigger.netty.internal.server.AuditBacklog;
@@ -57,6 +59,8 @@ import dev.outrigger.ops.health.RunRecorder;
 import dev.outrigger.ops.health.StatusRoute;
 import dev.outrigger.ops.health.StatusText;
 import dev.outrigger.ops.health.VerdictNotifier;
+import dev.outrigger.ops.internal.LibraryContext;
+import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.ops.scrape.MetricsRoute;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,6 +80,7 @@ final class SidecarAssembly {
     private static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
 
     private final SidecarConfig config;
+    private final LibraryNames names;
     private final HealthMonitor monitor;
     private final ListenerStart listenerStart;
     private final NettyScheduler scheduler;
@@ -93,8 +98,13 @@ final class SidecarAssembly {
     private final AtomicReference<ClientTable> clients = new AtomicReference<>(new ClientTable(List.of()));
 
     private SidecarAssembly(
-            SidecarConfig config, HealthMonitor monitor, ListenerStart start, List<OpenListener> listeners) {
+            SidecarConfig config,
+            LibraryNames names,
+            HealthMonitor monitor,
+            ListenerStart start,
+            List<OpenListener> listeners) {
         this.config = config;
+        this.names = names;
         this.monitor = monitor;
         this.listenerStart = start;
         this.scheduler = new NettyScheduler(start::eventLoop);
@@ -117,9 +127,11 @@ final class SidecarAssembly {
         OpsSidecar sidecar;
         ListenerStart start = ListenerStart.of(config.eventLoops);
         try {
-            HealthMonitor monitor = config.health.shardRule(config.shardRule()).build();
+            LibraryNames names = new LibraryNames(config.adminPrefix);
+            HealthMonitor monitor =
+                    config.health.shardRule(config.shardRule()).names(names).build();
             try {
-                sidecar = new SidecarAssembly(config, monitor, start, listeners).start();
+                sidecar = new SidecarAssembly(config, names, monitor, start, listeners).start();
             } catch (RuntimeException | Error e) {
                 monitor.close();
                 throw e;
@@ -143,7 +155,8 @@ final class SidecarAssembly {
                 config.cluster.map(SidecarConfig.ClusterMembership::provider),
                 monitor,
                 scheduler,
-                workerPools.of(Lane.OPS));
+                workerPools.of(Lane.OPS),
+                names);
         config.certificateCheck.observe(
                 this::certificateStart,
                 this::certificateExpiry,
@@ -231,10 +244,16 @@ final class SidecarAssembly {
         return listenerConfigs;
     }
 
+    /** Returns all routes. Each one that the host has not added is the library's, and gives way unless its name is fixed. */
     private List<Route> routes(HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
+        List<Route> hostRoutes = new ArrayList<>(config.routes);
         List<Route> extensionRoutes = new ArrayList<>();
         for (Function<? super SidecarContext, ? extends List<Route>> factory : config.routeFactories) {
-            extensionRoutes.addAll(factory.apply(context));
+            List<Route> added = factory.apply(context);
+            extensionRoutes.addAll(added);
+            if (!(factory instanceof LibraryRegistrar.Routes)) {
+                hostRoutes.addAll(added);
+            }
         }
         List<MetricsSource> extensionMetrics = new ArrayList<>();
         for (Function<? super SidecarContext, ? extends MetricsSource> factory : config.metricsFactories) {
@@ -265,7 +284,7 @@ final class SidecarAssembly {
         routes.add(RegistryRoute.of(table, config.availableRoutes(), requestMetrics));
         routes.add(OpenApiRoute.of(config.version, table, config.access.securityRequirements()));
         routes.addAll(config.routes);
-        return routes;
+        return RouteClashes.resolve(routes, hostRoutes, names);
     }
 
     private List<MetricsSource> metrics(HealthRoutes health, List<MetricsSource> extensionMetrics) {
@@ -346,7 +365,7 @@ final class SidecarAssembly {
                 health::currentReport,
                 cluster::health,
                 cluster::hasLeaveFailed,
-                config.statusLines);
+                config.statusLines.resolve(names));
     }
 
     private Route statusRoute(HealthRoutes health, Optional<PreviousRun> previousRun) {
@@ -357,7 +376,8 @@ final class SidecarAssembly {
                         config.version,
                         config.access.authenticator.isPresent(),
                         config.isSingleNode(),
-                        previousRun),
+                        previousRun,
+                        names),
                 health::currentReport,
                 cluster::health,
                 cluster.problemTimes(),
@@ -379,8 +399,9 @@ final class SidecarAssembly {
             Optional<ClusterProvider> cluster,
             HealthMonitor monitor,
             EventLoopScheduler loop,
-            LaneExecutor lane)
-            implements SidecarContext {
+            LaneExecutor lane,
+            LibraryNames names)
+            implements LibraryContext {
 
         @Override
         public Lifecycle lifecycle() {

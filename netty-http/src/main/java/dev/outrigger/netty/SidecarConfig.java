@@ -31,15 +31,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** The settings of a sidecar, with their defaults. Each value is checked before it is set. Used by one thread. */
@@ -59,7 +56,7 @@ final class SidecarConfig {
     final List<Function<? super SidecarContext, ? extends List<Route>>> routeFactories = new ArrayList<>();
     final List<MetricsSource> metrics = new ArrayList<>();
     final List<Function<? super SidecarContext, ? extends MetricsSource>> metricsFactories = new ArrayList<>();
-    final Map<String, Supplier<String>> statusLines = new LinkedHashMap<>();
+    final StatusLines statusLines = new StatusLines();
     final List<Consumer<? super HealthVerdict>> verdictListeners = new ArrayList<>();
     final List<StartHook> startHooks = new ArrayList<>();
     final List<ShutdownHook> shutdownHooks = new ArrayList<>();
@@ -153,7 +150,7 @@ final class SidecarConfig {
     private void checkCertificates() {
         if (access.tls.isEmpty()
                 && listeners.stream().allMatch(listener -> listener.tls().isEmpty())) {
-            health.check(CertificateCheck.NAME, CertificateCheck.OPTIONS, certificateCheck);
+            health.libraryCheck(CertificateCheck.NAME, CertificateCheck.OPTIONS, certificateCheck);
         }
     }
 
@@ -179,7 +176,7 @@ final class SidecarConfig {
     void joinCluster(ClusterProvider provider) {
         CallTracker calls = new CallTracker(() -> nanoTime.getAsLong()); // The clock may be set later.
         ClusterStateCheck stateCheck = new ClusterStateCheck(provider, calls);
-        health.check(ClusterStateCheck.NAME, ClusterStateCheck.OPTIONS, stateCheck);
+        health.libraryCheck(ClusterStateCheck.NAME, ClusterStateCheck.OPTIONS, stateCheck);
         health.memberUp(stateCheck::isSelfUp);
         cluster = Optional.of(new ClusterMembership(provider, calls, stateCheck));
     }

@@ -451,7 +451,7 @@ final class ClusterTest {
                             + "\"ready\":true,\"restart_safe\":true,\"leading\":0,\"open\":0,\"impaired\":0},"
                             + "{\"address\":\"b:1\",\"status\":\"up\",\"answers\":true,\"health\":\"unknown\","
                             + "\"ready\":null,\"restart_safe\":null,\"leading\":null,\"open\":null,\"impaired\":null}]},"
-                            + "\"ready\":true,\"may_write\":true,\"problems\":[]}");
+                            + "\"ready\":true,\"may_write\":true,\"renamed\":[],\"problems\":[]}");
         }
     }
 

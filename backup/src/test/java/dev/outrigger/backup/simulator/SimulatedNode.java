@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.naming.LibraryNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +88,8 @@ final class SimulatedNode {
                 new ManualTicker(Duration.ofMillis(600L * names.nextInt(3))),
                 names,
                 // Lists of this size need no file.
-                new PieceSettings((location, rule) -> seriesLength, increments.maxPieceBytes(), Path.of("unused")));
+                new PieceSettings((location, rule) -> seriesLength, increments.maxPieceBytes(), Path.of("unused")),
+                LibraryNames::unchanged);
     }
 
     /** Returns the list of what this member has written for a table of a backup. */

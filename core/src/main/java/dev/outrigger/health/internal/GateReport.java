@@ -20,6 +20,10 @@ public record GateReport(String name, boolean open, boolean hasBeenOpen, String 
         return new GateReport(name, false, hasBeenOpen, newReason, Optional.empty());
     }
 
+    GateReport named(String newName) {
+        return new GateReport(newName, open, hasBeenOpen, reason, progress);
+    }
+
     GateReport withProgress(Progress newProgress) {
         return new GateReport(name, open, hasBeenOpen, reason, Optional.of(newProgress));
     }

@@ -95,10 +95,8 @@ public final class HealthMonitor implements AutoCloseable {
         DaemonThreadPool own = builder.executor == null ? DaemonThreadPool.unbounded("check") : null;
         ownExecutor = Optional.ofNullable(own);
         executor = own == null ? requireNonNull(builder.executor) : own;
-        checks = builder.checks.values().stream()
-                .map(check -> check.apply(clock))
-                .toList();
-        gates = new MonitoredGates(List.copyOf(builder.gates.values()));
+        checks = builder.scheduledChecks(clock);
+        gates = builder.monitoredGates();
         provider = Optional.ofNullable(builder.provider);
         shardPoller = builder.shardPoller(clock);
         log = new TransitionLog(builder.member);

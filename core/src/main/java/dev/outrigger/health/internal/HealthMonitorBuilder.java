@@ -6,15 +6,17 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.naming.NameKind;
+import dev.outrigger.naming.Namespace;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
 import java.time.Clock;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** Builds a {@link HealthMonitor}. Each setter checks its argument at once. Not thread-safe. */
 public final class HealthMonitorBuilder {
 
-    final Map<String, Function<PauseAwareClock, ScheduledCheck>> checks = new LinkedHashMap<>();
-    final Map<String, MonitoredGate> gates = new LinkedHashMap<>();
+    private final Namespace<AddedCheck> checks = new Namespace<>(NameKind.CHECK);
+    private final Namespace<MonitoredGate> gates = new Namespace<>(NameKind.GATE);
+    private LibraryNames names = LibraryNames.unchanged();
     String member = "this node";
 
     @Nullable
@@ -42,8 +45,10 @@ public final class HealthMonitorBuilder {
 
     HealthMonitorBuilder() {}
 
+    private record AddedCheck(CheckOptions options, HealthCheck check) {}
+
     /**
-     * Adds a check.
+     * Adds a check of the host, or a {@link LibraryCheck}.
      *
      * @param name unique among the checks; 1 to 63 letters, digits or {@code . _ -}, of which the first is a letter or
      *     a digit
@@ -53,10 +58,13 @@ public final class HealthMonitorBuilder {
         String validName = Preconditions.requireName(name);
         requireNonNull(options, "options");
         requireNonNull(check, "check");
-        if (checks.putIfAbsent(validName, clock -> new ScheduledCheck(name, options, check, clock)) != null) {
-            throw new IllegalArgumentException("check: '" + name + "' (expected: a name that no other check has)");
-        }
+        checks.add(validName, check instanceof LibraryCheck, new AddedCheck(options, check));
         return this;
+    }
+
+    /** Adds a check whose name the library has chosen. It gives way to a check of the host with that name. */
+    public HealthMonitorBuilder libraryCheck(String name, CheckOptions options, HealthCheck check) {
+        return check(name, options, new LibraryCheck(check));
     }
 
     /**
@@ -70,9 +78,13 @@ public final class HealthMonitorBuilder {
             throw new IllegalArgumentException(
                     "gate: " + gate + " (expected: from ReadinessGate.closed or ReadinessGate.opened)");
         }
-        if (gates.putIfAbsent(gate.name(), monitored) != null) {
-            throw new IllegalArgumentException("gate: '" + gate.name() + "' (expected: a name that no other gate has)");
-        }
+        gates.add(monitored.declaredName(), monitored.isLibraryGate(), monitored);
+        return this;
+    }
+
+    /** Sets where the checks and gates that give way are recorded. Default: only in the log. */
+    public HealthMonitorBuilder names(LibraryNames newNames) {
+        names = requireNonNull(newNames, "names");
         return this;
     }
 
@@ -148,6 +160,21 @@ public final class HealthMonitorBuilder {
      */
     public HealthMonitor build() {
         return new HealthMonitor(this);
+    }
+
+    List<ScheduledCheck> scheduledChecks(PauseAwareClock clock) {
+        return checks.resolve(names).entrySet().stream()
+                .map(added ->
+                        new ScheduledCheck(added.getKey(), added.getValue().options, added.getValue().check, clock))
+                .toList();
+    }
+
+    MonitoredGates monitoredGates() {
+        Map<String, MonitoredGate> byName = gates.resolve(names);
+        for (Map.Entry<String, MonitoredGate> gate : byName.entrySet()) {
+            gate.getValue().rename(gate.getKey());
+        }
+        return new MonitoredGates(List.copyOf(byName.values()));
     }
 
     @Nullable

@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
 /** The only implementation of {@link ReadinessGate}: keeps the state of a gate and reports changes to its monitor. */
 public final class MonitoredGate implements ReadinessGate {
 
+    /** The name that the gate was created with. A gate of the library may get another one. */
+    private final String declaredName;
+
+    private volatile boolean ofLibrary;
+
     /** Written while holding the lock of this gate, read without it. */
     private volatile GateReport state;
 
@@ -20,8 +25,8 @@ public final class MonitoredGate implements ReadinessGate {
      * @throws IllegalArgumentException if the name is not allowed
      */
     public MonitoredGate(String name, String reason) {
-        String validName = Preconditions.requireName(name);
-        state = new GateReport(validName, false, false, DetailSanitizer.truncate(reason), Optional.empty());
+        declaredName = Preconditions.requireName(name);
+        state = new GateReport(declaredName, false, false, DetailSanitizer.truncate(reason), Optional.empty());
     }
 
     @Override
@@ -59,6 +64,26 @@ public final class MonitoredGate implements ReadinessGate {
         Progress progress = Progress.of(done, total, phase);
         synchronized (this) {
             state = state.withProgress(progress);
+        }
+    }
+
+    /** Says that the library has chosen the name, so that it gives way to a gate of the host with that name. */
+    public void markAsLibraryGate() {
+        ofLibrary = true;
+    }
+
+    boolean isLibraryGate() {
+        return ofLibrary;
+    }
+
+    String declaredName() {
+        return declaredName;
+    }
+
+    /** Sets the name that is in effect, unless the gate belongs to a monitor already. */
+    synchronized void rename(String name) {
+        if (onChange == null) {
+            state = state.named(name);
         }
     }
 

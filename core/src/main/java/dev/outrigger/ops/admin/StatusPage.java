@@ -41,6 +41,7 @@ public final class StatusPage {
             "main.js",
             "members.js",
             "metrics.js",
+            "moved.js",
             "overview.js",
             "poll.js",
             "problems.js",

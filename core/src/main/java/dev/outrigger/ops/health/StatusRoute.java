@@ -13,6 +13,7 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.version.OutriggerVersion;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,7 @@ public final class StatusRoute implements Handler {
                             .field("cluster", ClusterHealthJson.SCHEMA.nullable())
                             .field("ready", JsonSchema.bool())
                             .field("may_write", JsonSchema.bool())
+                            .field(LibraryNames.FIELD, LibraryNames.SCHEMA)
                             .optional("problems", JsonSchema.listOf(StatusProblems.SCHEMA))
                             .optional("previous_run", PreviousRun.SCHEMA)
                             .named("Status"));
@@ -88,9 +90,15 @@ public final class StatusRoute implements Handler {
      * @param authEnabled whether callers must authenticate
      * @param swarmMode whether the node runs without a cluster
      * @param previousRun how the last process ran, shown to authorised readers only; empty if that is not known
+     * @param names what of the library has given way to the host
      */
     public record Node(
-            String nodeId, String version, boolean authEnabled, boolean swarmMode, Optional<PreviousRun> previousRun) {}
+            String nodeId,
+            String version,
+            boolean authEnabled,
+            boolean swarmMode,
+            Optional<PreviousRun> previousRun,
+            LibraryNames names) {}
 
     /**
      * Returns the route. Each request calls the suppliers, which must not block.
@@ -136,6 +144,7 @@ public final class StatusRoute implements Handler {
                     .optionalObject("cluster", clusterHealth, ClusterHealthJson::write)
                     .field("ready", report.isReady())
                     .field("may_write", mayWrite(request));
+            node.names().write(json);
             if (request.canSeeDetails()) {
                 json.objects(
                         "problems",

@@ -254,7 +254,7 @@ public final class StatusText implements Handler {
         private final StringBuilder text = new StringBuilder();
 
         void add(String name, String line) {
-            text.append(String.format(Locale.ROOT, "%-10s%s\n", HealthText.oneLine(name), HealthText.oneLine(line)));
+            text.append(String.format(Locale.ROOT, "%-9s %s\n", HealthText.oneLine(name), HealthText.oneLine(line)));
         }
 
         void addAll(String name, List<String> all) {

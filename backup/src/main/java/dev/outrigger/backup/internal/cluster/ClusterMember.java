@@ -59,7 +59,8 @@ public final class ClusterMember implements Topology {
         this.rehearsal = new MemberRehearsal(services.restore(), placement);
         this.shardHandler = new ShardBackupHandler(
                 services, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
-        this.members = new HttpMemberClient(cluster, services.queue(), shardHandler);
+        this.members = new HttpMemberClient(
+                cluster, services.queue(), shardHandler, services.backup().names());
         this.restores = new ClusterRestores(services, placement, members::answers, rehearsal::isRunning);
         this.reconcilerThread = new ReconcilerThread(
                 pollInterval.multipliedBy(2),

@@ -20,6 +20,7 @@ import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.log.Log;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /** Calls the members that the host's placement lists: this member directly, the others by HTTP. */
 public final class HttpMemberClient implements MemberClient {
@@ -47,15 +49,18 @@ public final class HttpMemberClient implements MemberClient {
     private final Membership cluster;
     private final TaskQueue queue;
     private final ShardBackupHandler shardHandler;
+    private final Supplier<LibraryNames> ownNames;
 
     /** The prefix of this node's admin API. All members have the same prefix. */
     private volatile String adminPrefix = "/api/v1";
 
-    HttpMemberClient(Membership cluster, TaskQueue queue, ShardBackupHandler shardHandler) {
+    HttpMemberClient(
+            Membership cluster, TaskQueue queue, ShardBackupHandler shardHandler, Supplier<LibraryNames> ownNames) {
         this.cluster = cluster;
         this.placement = cluster.placement();
         this.queue = queue;
         this.shardHandler = shardHandler;
+        this.ownNames = ownNames;
     }
 
     void adminPrefix(String prefix) {
@@ -213,7 +218,7 @@ public final class HttpMemberClient implements MemberClient {
     }
 
     private Optional<ReplacementState> replacement(NodeAddress member) throws IOException {
-        PeerClient.Response response = send(member, "/replacement", new byte[0]);
+        PeerClient.Response response = send(member, namesOf(member).adminPath("GET", "/replacement"), new byte[0]);
         // A proxy without a back end may answer 404 too.
         if (response.status() == NOT_FOUND
                 && send(member, "/jobs?limit=1", new byte[0]).status() == OK) {
@@ -224,6 +229,17 @@ public final class HttpMemberClient implements MemberClient {
         }
         Optional<JsonObject> state = response.json().optionalObject("state");
         return state.isPresent() ? Optional.of(ReplacementState.read(state.get())) : Optional.empty();
+    }
+
+    /**
+     * Asks a member where it has the routes that may give way to those of its host. If it does not tell, as an earlier release
+     * does not, its host is taken to have the same routes as this one.
+     */
+    private LibraryNames namesOf(NodeAddress member) throws IOException {
+        PeerClient.Response status = send(member, "/status", new byte[0]);
+        return status.status() == OK
+                ? LibraryNames.read(status.json(), adminPrefix).orElseGet(ownNames)
+                : ownNames.get();
     }
 
     /** Sends a request to a path below the prefix of the admin API. */

@@ -5,8 +5,10 @@ import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.naming.LibraryNames;
 import java.time.InstantSource;
 import java.util.HexFormat;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,6 +27,7 @@ import java.util.random.RandomGenerator;
  * @param ticker spaces the writes of a lock
  * @param random makes names that nobody else uses; safe for use by many threads
  * @param pieces how incremental backups are made
+ * @param names returns the names that the checks and routes of the library have in the sidecar
  */
 public record BackupContext(
         String nodeId,
@@ -38,13 +41,19 @@ public record BackupContext(
         InstantSource clock,
         Ticker ticker,
         RandomGenerator random,
-        PieceSettings pieces) {
+        PieceSettings pieces,
+        Supplier<LibraryNames> names) {
 
     /** @throws IllegalArgumentException if {@code parallelShards} is negative */
     public BackupContext {
         if (parallelShards < 0) {
             throw new IllegalArgumentException("parallel shards: " + parallelShards + " (expected: >= 0)");
         }
+    }
+
+    /** Returns the request that dismisses the note of a replacement, for messages. Its path is below the prefix of the admin API. */
+    public String dismissRequest() {
+        return "DELETE " + names.get().adminPath("DELETE", "/replacement");
     }
 
     /** Returns 32 random hexadecimal digits. */

@@ -199,8 +199,9 @@ public final class Replacement {
             settle(state().flatMap(ReplacementState::restored).orElse(restored));
         } catch (IOException | RejectedRequestException e) {
             LOG.warn(
-                    "Backup {} is restored, but older backups may keep their hold. DELETE /replacement releases it",
+                    "Backup {} is restored, but older backups may keep their hold. {} releases it",
                     backup,
+                    context.dismissRequest(),
                     e);
         }
     }

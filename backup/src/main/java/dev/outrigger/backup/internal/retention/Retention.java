@@ -41,9 +41,11 @@ public final class Retention {
      *
      * @param rule that is applied; empty for none
      * @param backups all backups of one writer, in any order
+     * @param dismissRequest the request that releases a hold, which a reason names
      * @return the decisions, for the newest backup first
      */
-    public static Map<BackupId, RetentionDecision> decide(Optional<RetentionRule> rule, List<WriterBackup> backups) {
+    public static Map<BackupId, RetentionDecision> decide(
+            Optional<RetentionRule> rule, List<WriterBackup> backups, String dismissRequest) {
         List<WriterBackup> newestFirst =
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
         Map<BackupId, String> lastCopies = copies(newestFirst);
@@ -63,9 +65,9 @@ public final class Retention {
             decisions.put(
                     backup.id(),
                     held.containsKey(backup.id())
-                            ? new Keep(
-                                    held.get(backup.id())
-                                            + ". It stays until the tables of these older backups are restored from them and backed up again, or until DELETE /replacement")
+                            ? new Keep(held.get(backup.id())
+                                    + ". It stays until the tables of these older backups are restored from them and backed up again, or until "
+                                    + dismissRequest)
                             : decide(own.get(), newerGood, lastCopy));
             newerGood += backup.isDamaged() ? 0 : 1;
         }
@@ -73,8 +75,9 @@ public final class Retention {
     }
 
     /** Returns the decisions as texts for people. */
-    public static Map<BackupId, String> describe(Optional<RetentionRule> rule, List<WriterBackup> backups) {
-        return decide(rule, backups).entrySet().stream()
+    public static Map<BackupId, String> describe(
+            Optional<RetentionRule> rule, List<WriterBackup> backups, String dismissRequest) {
+        return decide(rule, backups, dismissRequest).entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().description()));
     }

@@ -160,7 +160,7 @@ public final class WriterBackups {
         for (IndexEntry entry : entries) {
             backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
         }
-        return Retention.describe(rule, known());
+        return Retention.describe(rule, known(), context.dismissRequest());
     }
 
     /** Returns what {@link #read} has returned. */

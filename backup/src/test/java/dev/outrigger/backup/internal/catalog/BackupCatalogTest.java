@@ -336,7 +336,7 @@ class BackupCatalogTest {
         } while (cursor.isPresent());
         WriterBackups stored = new WriterBackups(location.context(), repository, new WriterName(TestLocation.NODE));
         assertThat(listed)
-                .isEqualTo(Retention.describe(rule, stored.read()))
+                .isEqualTo(Retention.describe(rule, stored.read(), "DELETE /replacement"))
                 .containsEntry(new BackupId("b2"), "stays: it has the last good copy of table users")
                 .containsEntry(new BackupId("b3"), "rule default may delete it");
     }

@@ -34,6 +34,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -92,7 +93,8 @@ final class ClusterBackupFixture {
                 InstantSource.system(),
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
-                new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")));
+                new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
+                LibraryNames::unchanged);
     }
 
     /** Returns the context of a member that still assumes that it leads the requested shards. */

@@ -22,6 +22,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -92,7 +93,8 @@ final class BackupFixture {
                 InstantSource.system(),
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
-                PieceSettings.NONE);
+                PieceSettings.NONE,
+                LibraryNames::unchanged);
     }
 
     /** Creates an attempt of a new process. */

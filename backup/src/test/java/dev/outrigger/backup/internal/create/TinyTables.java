@@ -37,6 +37,7 @@ import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.naming.LibraryNames;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -114,7 +115,8 @@ final class TinyTables {
                 InstantSource.system(),
                 ticker,
                 new Random(boots),
-                PieceSettings.NONE);
+                PieceSettings.NONE,
+                LibraryNames::unchanged);
     }
 
     BackupAttempt attempt(BackupContext process, JobControl control) {

@@ -35,6 +35,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.testing.Seeds;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -171,7 +172,8 @@ class FullDiskJobsTest {
                 InstantSource.system(),
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
-                PieceSettings.NONE);
+                PieceSettings.NONE,
+                LibraryNames::unchanged);
         BackupRequest request = new BackupRequest(
                 ID, location, wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         return new BackupAttempt(

@@ -31,6 +31,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,7 +86,8 @@ public final class RestoreFixture {
                 InstantSource.system(),
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
-                PieceSettings.NONE);
+                PieceSettings.NONE,
+                LibraryNames::unchanged);
         BackupRequest request = new BackupRequest(
                 ID,
                 TestRepository.MEMORY,

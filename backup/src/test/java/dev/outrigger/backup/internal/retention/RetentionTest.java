@@ -82,7 +82,7 @@ class RetentionTest {
     }
 
     private static Set<BackupId> deletable(RetentionRule rule, List<WriterBackup> backups) {
-        return Retention.decide(Optional.of(rule), backups).entrySet().stream()
+        return Retention.decide(Optional.of(rule), backups, "DELETE /replacement").entrySet().stream()
                 .filter(decision -> decision.getValue() instanceof Delete)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
@@ -133,13 +133,14 @@ class RetentionTest {
 
     @Test
     void withoutARuleNothingIsDeleted() {
-        assertThat(Retention.decide(Optional.empty(), parse("a a a a a")).values())
+        assertThat(Retention.decide(Optional.empty(), parse("a a a a a"), "DELETE /replacement")
+                        .values())
                 .allMatch(decision -> decision instanceof Keep);
     }
 
     @Test
     void theReasonIsGiven() {
-        assertThat(Retention.decide(Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"))
+        assertThat(Retention.decide(Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"), "DELETE /replacement")
                         .values())
                 .containsExactly(
                         new Keep("newer good backups of rule default: 0 (expected: >= 1)"),

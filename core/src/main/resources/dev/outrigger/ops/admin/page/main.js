@@ -4,6 +4,7 @@ import { ADMIN, get } from './api.js';
 import * as checks from './checks.js';
 import { h, show } from './dom.js';
 import { sample } from './metrics.js';
+import { movedRoutes, noteMoves } from './moved.js';
 import * as overview from './overview.js';
 import { onVerdictChange, repeat } from './poll.js';
 import * as shards from './shards.js';
@@ -25,8 +26,17 @@ const VIEWS = { '': overview, checks, shards, threads, ...extension?.views };
 /** The status is in the memory of the node. If it takes longer, the process hangs. */
 const PATIENCE_SECONDS = 4;
 
+/** The routes that the node lists, such as "GET api/v1/jobs". */
+let listedRoutes = [];
+
 /** What is known about the node. A document is undefined if its route does not exist, or refuses this caller. */
-const state = { routes: [], errors: {}, extension };
+const state = {
+    get routes() {
+        return [...listedRoutes, ...movedRoutes()];
+    },
+    errors: {},
+    extension,
+};
 
 /** The path from which each document was asked last. */
 const paths = {};
@@ -39,6 +49,7 @@ async function load(documents, seconds) {
         if (paths[name] === path) {
             state[name] = answer.value;
             state.errors[name] = answer.reason;
+            noteMoves(state.status);
         }
     }));
     render();
@@ -55,10 +66,10 @@ async function refresh() {
 }
 
 async function readRoutes() {
-    if (state.routes.length === 0) {
+    if (listedRoutes.length === 0) {
         const routes = await get('', PATIENCE_SECONDS).then(root => root.routes).catch(() => []);
         const prefix = (routes[0]?.path ?? '/').length; // of the root itself, such as /ops/
-        state.routes = routes.flatMap(route => route.methods.map(method => `${method} ${route.path.slice(prefix)}`));
+        listedRoutes = routes.flatMap(route => route.methods.map(method => `${method} ${route.path.slice(prefix)}`));
     }
 }
 

@@ -42,6 +42,7 @@ public final class Node implements AutoCloseable {
 
     private final Options options;
     private final Consumer<BackupsBuilder> backupSettings;
+    private final Consumer<OpsSidecarBuilder> sidecarSettings;
     private final Closer closer = new Closer();
     private final Closer sidecarCloser = new Closer();
 
@@ -51,8 +52,14 @@ public final class Node implements AutoCloseable {
 
     /** @param backupSettings changes settings of backups for which there is no option */
     Node(Options options, Consumer<BackupsBuilder> backupSettings) {
+        this(options, backupSettings, builder -> {});
+    }
+
+    /** @param sidecarSettings changes settings of the sidecar for which there is no option */
+    Node(Options options, Consumer<BackupsBuilder> backupSettings, Consumer<OpsSidecarBuilder> sidecarSettings) {
         this.options = requireNonNull(options, "options");
         this.backupSettings = requireNonNull(backupSettings, "backupSettings");
+        this.sidecarSettings = requireNonNull(sidecarSettings, "sidecarSettings");
     }
 
     /**
@@ -128,6 +135,7 @@ public final class Node implements AutoCloseable {
         if (options.listeners().insecure()) {
             builder.insecureWrites();
         }
+        sidecarSettings.accept(builder);
         return builder.enable(OptionalRoute.ADMIN_THREADS)
                 .enable(OptionalRoute.ADMIN_TRANSITIONS)
                 .charts("kv_requests_total", "process_cpu_seconds_total")

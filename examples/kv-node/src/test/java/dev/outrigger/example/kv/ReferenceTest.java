@@ -3,24 +3,13 @@ package dev.outrigger.example.kv;
 import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.spi.PeerAccess;
-import dev.outrigger.backup.spi.PlanStore;
-import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.spi.ShardPlacement;
-import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -46,17 +35,7 @@ class ReferenceTest {
 
     @BeforeAll
     static void askANodeAndReadTheCode(@TempDir Path directory) throws IOException, UsageException {
-        Options options = Options.parse(
-                "--port=0",
-                "--ops-port=0",
-                "--data=" + directory.resolve("data"),
-                "--token-file=" + Files.writeString(directory.resolve("token"), AdminClient.TOKEN),
-                "--keystore-password-file=" + Files.writeString(directory.resolve("password"), "password"));
-        try (Node node = new Node(
-                options,
-                backups -> backups.writer("cluster")
-                        .plans(new EmptyCluster())
-                        .cluster(new EmptyCluster(), PeerAccess.of(PeerCredentials.none())))) {
+        try (Node node = EquippedNode.create(directory, sidecar -> {})) {
             AdminClient client = new AdminClient(node.start().opsAddress().getPort());
             routes = client.json("/router/registry").objects("routes");
             scrape = client.get("/metrics").body();
@@ -164,57 +143,5 @@ class ReferenceTest {
             }
         }
         return String.join("\n", texts);
-    }
-
-    /** One member without tables and restores. With it, backups have their route for other members too. */
-    private static final class EmptyCluster implements ShardPlacement, PlanStore {
-
-        @Override
-        public NodeAddress self() {
-            return new NodeAddress("kv-node");
-        }
-
-        @Override
-        public Map<NodeAddress, URI> members() {
-            return Map.of();
-        }
-
-        @Override
-        public List<TableName> tables() {
-            return List.of();
-        }
-
-        @Override
-        public Set<Integer> shards(TableName table) {
-            return Set.of();
-        }
-
-        @Override
-        public Optional<NodeAddress> leader(TableName table, int shard) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Set<NodeAddress> replicas(TableName table, int shard) {
-            return Set.of();
-        }
-
-        @Override
-        public List<StoredPlan> list() {
-            return List.of();
-        }
-
-        @Override
-        public Optional<StoredPlan> read(RestoreId restore) {
-            return Optional.empty();
-        }
-
-        @Override
-        public OptionalLong write(RestoreId restore, long expectedVersion, byte[] content) {
-            return OptionalLong.of(expectedVersion + 1);
-        }
-
-        @Override
-        public void remove(RestoreId restore) {}
     }
 }

@@ -1,0 +1,16 @@
+package dev.outrigger.ops.internal;
+
+import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.ops.SidecarContext;
+
+/** The sidecar as the extensions of the library see it. Safe for use by any thread. */
+public interface LibraryContext extends SidecarContext {
+
+    /** Returns the names that the library has in a sidecar. With a transport of the host, nothing gives way. */
+    static LibraryNames namesIn(SidecarContext sidecar) {
+        return sidecar instanceof LibraryContext own ? own.names() : LibraryNames.unchanged();
+    }
+
+    /** Returns the names that the library has in this sidecar. The paths are known once all routes are created. */
+    LibraryNames names();
+}

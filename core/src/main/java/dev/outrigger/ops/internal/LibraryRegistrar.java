@@ -1,0 +1,102 @@
+package dev.outrigger.ops.internal;
+
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthCheck;
+import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.health.internal.LibraryCheck;
+import dev.outrigger.health.internal.MonitoredGate;
+import dev.outrigger.http.Route;
+import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.ops.Registrar;
+import dev.outrigger.ops.SidecarContext;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The registrar of each extension of the library: marks all that has a name as the library's. The mark is on the things themselves, so it
+ * also reaches the sidecar if the host installs the extension through one of its own. Not thread-safe.
+ */
+public final class LibraryRegistrar implements Registrar {
+
+    private final Registrar sidecar;
+
+    public LibraryRegistrar(Registrar sidecar) {
+        this.sidecar = sidecar;
+    }
+
+    /** Marks routes of the library. */
+    public record Routes(Function<? super SidecarContext, ? extends List<Route>> factory)
+            implements Function<SidecarContext, List<Route>> {
+
+        @Override
+        public List<Route> apply(SidecarContext context) {
+            return factory.apply(context);
+        }
+    }
+
+    /** Marks a status line of the library. */
+    public record Line(Supplier<String> text) implements Supplier<String> {
+
+        @Override
+        public String get() {
+            return text.get();
+        }
+    }
+
+    @Override
+    public Registrar check(String name, CheckOptions options, HealthCheck check) {
+        sidecar.check(name, options, new LibraryCheck(check));
+        return this;
+    }
+
+    @Override
+    public Registrar gate(ReadinessGate gate) {
+        if (gate instanceof MonitoredGate monitored) {
+            monitored.markAsLibraryGate();
+        }
+        sidecar.gate(gate);
+        return this;
+    }
+
+    @Override
+    public Registrar metrics(MetricsSource source) {
+        sidecar.metrics(source);
+        return this;
+    }
+
+    @Override
+    public Registrar route(Route route) {
+        return routes(context -> List.of(route));
+    }
+
+    @Override
+    public Registrar routes(Function<? super SidecarContext, ? extends List<Route>> routes) {
+        sidecar.routes(new Routes(routes));
+        return this;
+    }
+
+    @Override
+    public Registrar prefixedMetrics(Function<? super SidecarContext, ? extends MetricsSource> source) {
+        sidecar.prefixedMetrics(source);
+        return this;
+    }
+
+    @Override
+    public Registrar statusLine(String name, Supplier<String> line) {
+        sidecar.statusLine(name, new Line(line));
+        return this;
+    }
+
+    @Override
+    public Registrar whenStarted(StartHook hook) {
+        sidecar.whenStarted(hook);
+        return this;
+    }
+
+    @Override
+    public Registrar whenDrained(ShutdownHook hook) {
+        sidecar.whenDrained(hook);
+        return this;
+    }
+}
