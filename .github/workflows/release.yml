@@ -23,8 +23,9 @@ jobs:
           server-id: central
           server-username: CENTRAL_USERNAME
           server-password: CENTRAL_PASSWORD
+      # With the version of the tag, so that VersionTest fails if the commit has another.
       - run: >
-          mvn --batch-mode -Prelease,central deploy
+          mvn --batch-mode -Prelease,central deploy "-Drevision=${GITHUB_REF_NAME#v}"
           "-Drelease.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "-Drelease.git=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
           "-Drelease.developer=$RELEASE_DEVELOPER" "-Drelease.email=$RELEASE_EMAIL"
         env:
