@@ -260,10 +260,14 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: the host has no checks.
      *
+     * <p>The names {@code backup-state}, {@code cluster-up} and {@code tls-certificate} belong to the library if the
+     * node has that feature. Any other check of the library, such as {@code backup-latest}, gives way to a check of the
+     * host with the same name: it runs as {@code outrigger-backup-latest}, and the log has one warning.
+     *
      * @param name names the check in responses, metrics and logs: 1 to 63 letters, digits or {@code . _ -}, beginning
      *     with a letter or a digit
      * @param options whether a failure makes the node not live or not ready, and how often and how long the check runs
-     * @throws IllegalArgumentException if the name is not allowed, or another check has it
+     * @throws IllegalArgumentException if the name is not allowed, or if another check has it and does not give way
      */
     @Override
     public OpsSidecarBuilder check(String name, CheckOptions options, HealthCheck check) {
@@ -277,11 +281,14 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: the host has no gates.
      *
+     * <p>The name {@code restoring} belongs to the library if the node has backups. A gate that a later release adds
+     * gives way to one of the host with the same name, as a {@linkplain #check check} does.
+     *
      * <p>A gate belongs to one sidecar. {@link #start()} throws an {@link IllegalArgumentException} if another sidecar
      * has it.
      *
-     * @throws IllegalArgumentException if another gate has the same name, or the gate was not created by
-     *     {@link ReadinessGate#closed} or {@link ReadinessGate#opened}
+     * @throws IllegalArgumentException if another gate has the same name and does not give way, or if the gate was not
+     *     created by {@link ReadinessGate#closed} or {@link ReadinessGate#opened}
      */
     @Override
     public OpsSidecarBuilder gate(ReadinessGate gate) {
@@ -361,8 +368,8 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: no dependency is probed.
      *
-     * @throws IllegalArgumentException if another probe has the same name, or if the probe is required and a check has
-     *     its name
+     * @throws IllegalArgumentException if another probe has the same name, or if the probe is required and
+     *     {@link #check} would refuse its name
      */
     public OpsSidecarBuilder connectivity(ConnectivityProbe probe) {
         config.addProbe(requireNonNull(probe, "probe"));
@@ -502,8 +509,12 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: the host has no routes.
      *
-     * <p>{@link #start()} throws an {@link IllegalArgumentException} if another route has the same method and path, or
-     * if two paths match the same request and neither is more specific.
+     * <p>A route that the library has added since release 0.2.0 gives way if the host has its path. For example,
+     * {@code /api/v1/replacement} then moves to {@code /api/v1/outrigger/replacement}, and the log has one warning.
+     *
+     * <p>Older routes of the library and the other routes of the host do not give way. {@link #start()} throws an
+     * {@link IllegalArgumentException} if one of them has the same method and path as this route, or if both paths
+     * match the same request and neither is more specific.
      */
     @Override
     public OpsSidecarBuilder route(Route route) {
@@ -591,7 +602,12 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: none is installed.
      *
-     * @throws IllegalArgumentException if the extension adds a check or a gate whose name is taken
+     * <p>The names of the host's own extensions count as names of the host. Those that {@code Backups} has added since
+     * release 0.2.0 give way to them, as {@link #check} and {@link #route} describe. The order of the calls does not
+     * matter for this.
+     *
+     * @throws IllegalArgumentException if the extension adds a check or a gate whose name is taken, and neither of the
+     *     two gives way
      */
     public OpsSidecarBuilder install(Extension extension) {
         extension.install(this);
@@ -604,7 +620,7 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>Default: none is searched for, so that a library on the class path cannot open routes by itself.
      *
      * @throws java.util.ServiceConfigurationError if an extension cannot be loaded
-     * @throws IllegalArgumentException if an extension adds a check or a gate whose name is taken
+     * @throws IllegalArgumentException in the same cases as {@link #install}
      */
     public OpsSidecarBuilder installDiscovered(ClassLoader loader) {
         ServiceLoader.load(Extension.class, loader).forEach(this::install);
