@@ -1,20 +1,17 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.testing.ProjectFiles;
+import dev.outrigger.testing.Releases;
+import dev.outrigger.testing.TarArchives;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A working directory with the location {@code backups}. */
 abstract class ToolTestBase {
 
-    static final Path RELEASES = ProjectFiles.file("examples/kv-node/src/test/resources/releases");
+    static final Path RELEASES = Releases.DIRECTORY;
 
     Path home;
     TestBackups backups;
@@ -35,15 +32,6 @@ abstract class ToolTestBase {
     }
 
     final void unpack(Path archive) throws IOException {
-        try (TarArchiveInputStream tar =
-                new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                if (!entry.isDirectory()) {
-                    Path file = entry.resolveIn(home);
-                    Files.createDirectories(file.getParent());
-                    Files.copy(tar, file);
-                }
-            }
-        }
+        TarArchives.unpack(archive, home);
     }
 }

@@ -2,6 +2,8 @@ package dev.outrigger.example.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.testing.Releases;
+import dev.outrigger.testing.TarArchives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,19 +13,16 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * A copy of what a release has stored, as {@code releases/README.md} in the test resources describes it.
  *
  * @param root stands for the root of the file system
- * @param host {@code kv}, {@code notes}, or {@code encrypted} for the encrypted series of the latter
+ * @param host the name of its directories below {@code var/lib} and {@code var/backups}
  */
 record ReleaseSample(Path root, String host) {
 
-    static final Path RELEASES = Path.of("src/test/resources/releases");
+    static final Path RELEASES = Releases.DIRECTORY;
 
     /** Returns the names of all releases. */
     static List<String> releases() throws IOException {
@@ -34,36 +33,33 @@ record ReleaseSample(Path root, String host) {
     }
 
     static ReleaseSample unpack(String release, String host, Path root) throws IOException {
-        extract(RELEASES.resolve(release).resolve(host + ".tar.gz"), root);
+        TarArchives.unpack(RELEASES.resolve(release).resolve(host + ".tar.gz"), root);
         ReleaseSample sample = new ReleaseSample(root, host);
         sample.addJobs(sample.state().resolve("tasks"));
+        sample.relocateReplacement();
         sample.changePlans(sample::relocate);
         return sample;
     }
 
     /** Unpacks the encrypted backups of kv-node, and their keys. */
     static ReleaseSample unpackEncrypted(Path root) throws IOException {
-        extract(RELEASES.resolve("encrypted.tar.gz"), root);
+        TarArchives.unpack(RELEASES.resolve("encrypted.tar.gz"), root);
         return new ReleaseSample(root, "kv");
     }
 
     /** Unpacks the incremental backups of the host with plain files, and their keys. */
     static ReleaseSample unpackIncremental(String host, Path root) throws IOException {
-        extract(RELEASES.resolve("incremental.tar.gz"), root);
+        TarArchives.unpack(RELEASES.resolve("incremental.tar.gz"), root);
         return new ReleaseSample(root, host);
     }
 
-    private static void extract(Path archive, Path root) throws IOException {
-        try (TarArchiveInputStream tar =
-                new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                Path file = entry.resolveIn(root);
-                Files.createDirectories(entry.isDirectory() ? file : file.getParent());
-                if (!entry.isDirectory()) {
-                    Files.copy(tar, file);
-                }
-            }
-        }
+    /** Unpacks one sample of a {@code series.tar.gz}, and the keys. */
+    static ReleaseSample unpackSeries(Path archive, String name, Path root) throws IOException {
+        TarArchives.unpack(archive, root, path -> path.matches("var/\\w+/(keys|" + name + ")/.*"));
+        ReleaseSample sample = new ReleaseSample(root, name);
+        sample.addJobs(sample.state().resolve("tasks"));
+        sample.relocateReplacement();
+        return sample;
     }
 
     Path data() {
@@ -86,6 +82,13 @@ record ReleaseSample(Path root, String host) {
     void addJobs(Path directory) throws IOException {
         for (Path job : files(directory)) {
             Files.writeString(state().resolve("tasks").resolve(job.getFileName()), relocate(Files.readString(job)));
+        }
+    }
+
+    private void relocateReplacement() throws IOException {
+        Path file = state().resolve("replacement.json");
+        if (Files.exists(file)) { // Since 0.3.0.
+            Files.writeString(file, relocate(Files.readString(file)));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.testing.ProjectFiles;
+import dev.outrigger.testing.Releases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The routes, fields and exported packages of the last release still exist. japicmp checks the types in these packages. */
+/** The routes, fields and exported packages of each release still exist. japicmp checks the types in these packages. */
 @Tag("documents")
 final class ReleasedApiTest {
 
@@ -35,10 +36,13 @@ final class ReleasedApiTest {
             String current = new AdminClient(node.start().opsAddress().getPort())
                     .get("/openapi.yaml")
                     .body();
+            Files.writeString(Releases.next("openapi.yaml"), current);
 
-            assertThat(breaks(Files.readString(RELEASED), current))
-                    .as("changes since " + RELEASED)
-                    .isEmpty();
+            assertThat(Releases.files("openapi.yaml"))
+                    .contains(RELEASED)
+                    .allSatisfy(released -> assertThat(breaks(Files.readString(released), current))
+                            .as("changes since " + Releases.DIRECTORY.relativize(released))
+                            .isEmpty());
         }
     }
 

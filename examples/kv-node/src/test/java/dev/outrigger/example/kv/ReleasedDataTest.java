@@ -78,12 +78,13 @@ final class ReleasedDataTest {
                 .filter(name -> name.endsWith(".json"))
                 .map(name -> name.replace(".json", ""))
                 .toList();
+        boolean knowsReplacements = Files.exists(sample.state().resolve("replacement.json"));
         start("--keystore-password-file=" + passwordFile(PASSWORD));
 
         assertKeys(600);
         assertThat(admin.get("/api/v1/replacement").body())
                 .as("an upgraded node is no replacement")
-                .contains("{\"replacement\":null,\"state\":null}");
+                .contains("{\"replacement\":null,\"state\":" + (knowsReplacements ? "{" : "null}"));
         assertThat(admin.get("/api/v1/secrets").body()).contains(GREETING.value(), ACCESS_KEY.value());
         assertThat(jobs)
                 .hasSize(6)
