@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.MetricFacts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -44,6 +45,10 @@ class LogStoreTest {
             assertThat(program.get("/ready")).startsWith("200");
             assertThat(program.get("/health")).startsWith("200").contains("disk");
             assertThat(program.get("/metrics")).contains("log_records_total 2");
+            MetricFacts.list("log-store")
+                    .assertKeptIn(MetricFacts.of(program.get("/metrics")).stream()
+                            .filter(fact -> !fact.startsWith("metric outrigger_"))
+                            .toList());
             assertThat(program.post("backup")).startsWith("200").contains("\"status\":\"completed\"");
 
             assertThat(program.post("backups/monday/prove")).startsWith("202");

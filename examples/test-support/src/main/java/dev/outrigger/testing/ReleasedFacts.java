@@ -1,0 +1,44 @@
+package dev.outrigger.testing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A list of facts that each release has, such as its metrics. A fact is one line about something that scripts and
+ * operators rely on, such as {@code metric outrigger_gate_open has the label gate}. A test finds the facts of today's
+ * code by running it. They may be more than those of a release, but never fewer.
+ *
+ * @param file the name of the list in the directory of a release
+ * @param remedy tells what to do about a fact that is gone
+ */
+public record ReleasedFacts(String file, String remedy) {
+
+    /** Returns the facts of all releases together. */
+    public SortedSet<String> released() throws IOException {
+        SortedSet<String> facts = new TreeSet<>();
+        for (Path list : Releases.files(file)) {
+            facts.addAll(Files.readAllLines(list));
+        }
+        return facts;
+    }
+
+    /** Writes today's list for the {@linkplain Releases#next next release}, and fails if it lacks a released fact. */
+    public void assertKeptIn(Collection<String> today) throws IOException {
+        Files.writeString(Releases.next(file), String.join("\n", new TreeSet<>(today)) + "\n");
+        for (Path list : Releases.files(file)) {
+            List<String> gone = Files.readAllLines(list).stream()
+                    .filter(fact -> !today.contains(fact))
+                    .toList();
+            if (!gone.isEmpty()) {
+                throw new AssertionError("Released, but no longer true (" + Releases.DIRECTORY.relativize(list)
+                        + "):\n  " + String.join("\n  ", gone) + "\n" + remedy
+                        + " Never change the list of a release.");
+            }
+        }
+    }
+}
