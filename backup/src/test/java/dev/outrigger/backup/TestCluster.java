@@ -52,6 +52,8 @@ final class TestCluster implements AutoCloseable {
     static final TableName UPPER = new TableName("upper");
     static final Map<TableName, Set<Integer>> SHARDS = Map.of(LOWER, Set.of(0, 1), UPPER, Set.of(2));
 
+    private static final List<String> NAMES = List.of("n1", "n2", "n3");
+
     final MemoryStore sharedStore = new MemoryStore();
     final MemoryPlanStore plans = new MemoryPlanStore();
     final ManualClock clock = new ManualClock();
@@ -62,12 +64,25 @@ final class TestCluster implements AutoCloseable {
     private final UnaryOperator<BackupsBuilder> settings;
 
     TestCluster(Path directory, UnaryOperator<BackupsBuilder> settings) throws IOException {
+        this(directory, settings, NAMES);
+        for (Node node : nodes.values()) {
+            String name = node.name;
+            node.tables.put(LOWER, TableDescription.NONE, Map.of("0/a", "a at " + name, "1/b", "b at " + name));
+            node.tables.put(UPPER, TableDescription.NONE, Map.of("2/c", "c at " + name));
+            node.start();
+        }
+    }
+
+    private TestCluster(Path directory, UnaryOperator<BackupsBuilder> settings, List<String> names) {
         this.directory = directory;
         this.settings = settings;
-        for (String name : List.of("n1", "n2", "n3")) {
-            members.add(name);
-            nodes.put(name, new Node(name).start());
-        }
+        members.addAll(names);
+        names.forEach(name -> nodes.put(name, new Node(name)));
+    }
+
+    /** Returns a cluster with the tables and jobs that are in a directory. The caller starts each node. */
+    static TestCluster stopped(Path directory, UnaryOperator<BackupsBuilder> settings) {
+        return new TestCluster(directory, settings, NAMES);
     }
 
     Node node(String name) {
@@ -89,11 +104,9 @@ final class TestCluster implements AutoCloseable {
         List<Route> hostRoutes = List.of();
         volatile boolean reachable;
 
-        private Node(String name) throws IOException {
+        private Node(String name) {
             this.name = name;
             this.tables = new TestTables(directory.resolve(name));
-            tables.put(LOWER, TableDescription.NONE, Map.of("0/a", "a at " + name, "1/b", "b at " + name));
-            tables.put(UPPER, TableDescription.NONE, Map.of("2/c", "c at " + name));
         }
 
         Node start() throws IOException {

@@ -174,6 +174,15 @@ public final class MemoryStore implements ObjectStore {
         }
     }
 
+    /** Adds an object of an earlier store, with the version that it had there. */
+    public void putBack(ObjectName name, String version, byte[] content) {
+        synchronized (contents) {
+            StoredObject metadata = new StoredObject(name, content.length, version);
+            contents.objects.put(name, new Stored(metadata, content, contents.clock.instant()));
+            contents.changes = Math.max(contents.changes, Long.parseLong(version.substring(1)));
+        }
+    }
+
     /** Returns what has happened to writers after a link since the last call, for people. */
     public List<String> takeDisturbedLinks() {
         List<String> links = List.copyOf(contents.disturbedLinks);
