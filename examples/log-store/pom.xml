@@ -13,7 +13,7 @@
     <artifactId>outrigger-example-log-store</artifactId>
 
     <name>Outrigger Example: log-store</name>
-    <description>A small store of logs in directories, which gets the sidecar and backups in 30 lines</description>
+    <description>A small store of logs in directories, which gets the sidecar and backups with one method</description>
 
     <dependencies>
         <dependency>
