@@ -359,7 +359,8 @@ if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then fail "port $port is ta
 
 mvn -q -DskipTests -pl examples/kv-node,examples/benchmarks -am package \
     dependency:build-classpath -Dmdep.includeScope=runtime -Dmdep.outputFile=target/class-path
-class_path=$(printf '%s:' examples/benchmarks/target/benchmarks.jar examples/benchmarks/target/lib/*.jar)
+# Its manifest names the libraries. The directory lib may also hold those of an earlier version.
+class_path=examples/benchmarks/target/benchmarks.jar
 echo "$(grep -m 1 'model name' /proc/cpuinfo | sed 's/.*: //'), $(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg);" \
     "$("$java" -version 2>&1 | sed -n 2p); $(df --output=fstype "$work" | tail -n 1); ${jvm[*]}"
 case $mode in

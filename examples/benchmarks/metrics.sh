@@ -68,7 +68,8 @@ judge() {
 }
 
 mvn -q -DskipTests -pl examples/benchmarks -am package
-class_path=$(printf '%s:' examples/benchmarks/target/benchmarks.jar examples/benchmarks/target/lib/*.jar)
+# Its manifest names the libraries. The directory lib may also hold those of an earlier version.
+class_path=examples/benchmarks/target/benchmarks.jar
 agent=examples/benchmarks/target/agent/jmx_prometheus_javaagent.jar
 echo "$(grep -m 1 'model name' /proc/cpuinfo | sed 's/.*: //'), $(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg);" \
     "$(java -version 2>&1 | sed -n 2p); ${jvm[*]}"

@@ -130,7 +130,7 @@ for tool in wrk curl jcmd; do command -v $tool >/dev/null || fail "$tool: missin
 
 mvn -q -DskipTests -pl examples/kv-node,examples/benchmarks -am package \
     dependency:build-classpath -Dmdep.includeScope=runtime -Dmdep.outputFile=target/class-path
-java "${jvm[@]}" -cp "$(echo examples/kv-node/target/outrigger-example-kv-node-*.jar):$(cat examples/kv-node/target/class-path)" \
+java "${jvm[@]}" -cp "examples/kv-node/target/classes:$(cat examples/kv-node/target/class-path)" \
     dev.outrigger.example.kv.KvNode --ops-port $ops_port --port $resp_port --data "$work/data" \
     --token bench-token --allow 127.0.0.1,::1 >"$work/node.log" 2>&1 &
 node=$!
