@@ -55,7 +55,8 @@ public record TaskRequest(String type, String payload, int priority, int maxAtte
     }
 
     /**
-     * Sets the number of attempts after which the task has failed. Use 1 for work that must not be repeated.
+     * Sets the number of attempts after which the task has failed. With 1, a task that has failed is not tried again.
+     * An attempt that a shutdown or a wait ends does not count, so the handler can still run more than once.
      *
      * <p>Default: 5.
      *
