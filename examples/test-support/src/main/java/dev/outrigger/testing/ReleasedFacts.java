@@ -30,6 +30,10 @@ public record ReleasedFacts(String file, String remedy) {
     /** Writes today's list for the {@linkplain Releases#next next release}, and fails if it lacks a released fact. */
     public void assertKeptIn(Collection<String> today) throws IOException {
         Files.writeString(Releases.next(file), String.join("\n", new TreeSet<>(today)) + "\n");
+        if (Releases.files(file).isEmpty()) {
+            throw new AssertionError(file + ": no release has this list, so it guards nothing."
+                    + " Give it its released name again. If it is new, add it to the last release as an empty file.");
+        }
         for (Path list : Releases.files(file)) {
             List<String> gone = Files.readAllLines(list).stream()
                     .filter(fact -> !today.contains(fact))

@@ -257,13 +257,22 @@ final class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    void secretsAreReadAndSurviveAChange(String release) throws IOException {
+    void secretsAreRead(String release) throws IOException {
         Path file = ReleaseSample.unpack(release, "kv", directory).data().resolve("secrets.keystore");
         byte[] released = Files.readAllBytes(file);
-        List<SecretEntry> entries;
         try (Keystore keystore = open(file, PASSWORD)) {
             assertThat(keystore.value(GREETING).map(SecretValue::reveal)).contains("Grüße \"世界\"");
             assertThat(file).as("reading changes nothing").hasBinaryContent(released);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    @Tag("integration")
+    void secretsSurviveAChange(String release) throws IOException {
+        Path file = ReleaseSample.unpack(release, "kv", directory).data().resolve("secrets.keystore");
+        List<SecretEntry> entries;
+        try (Keystore keystore = open(file, PASSWORD)) {
             entries = keystore.entries();
             keystore.put(new SecretKey("new"), SecretValue.of("value"));
         }
