@@ -1,5 +1,7 @@
 package dev.outrigger.openapi;
 
+import dev.outrigger.http.Operation;
+import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,19 +12,47 @@ import java.util.TreeMap;
 final class Components {
 
     private static final String REFERENCE_PREFIX = "#/components/schemas/";
+    private static final String LIBRARY_PREFIX = "Outrigger";
 
     private final Map<String, JsonSchema> named = new TreeMap<>();
+    private final Map<String, JsonSchema> ofHost;
+
+    private Components(Map<String, JsonSchema> ofHost) {
+        this.ofHost = ofHost;
+    }
+
+    /**
+     * Returns components in which the schemas of these routes keep their names. A schema of the library that has one of
+     * these names gets a prefix, since clients that were generated for the host use the name.
+     *
+     * @throws IllegalArgumentException if two different schemas of these routes have the same name
+     */
+    static Components keepingNamesOf(List<Route> hostRoutes) {
+        Components host = new Components(Map.of());
+        for (Route route : hostRoutes) {
+            Operation operation = route.operation();
+            route.path().parameters().forEach(name -> host.schemaOrReference(operation.pathParameter(name)));
+            operation.parameters().forEach(parameter -> host.schemaOrReference(parameter.schema()));
+            operation.body().ifPresent(host::schemaOrReference);
+            operation.responses().forEach(response -> host.map(response.contents()));
+        }
+        host.schemas(); // Finds the names that occur only within other named schemas.
+        return new Components(host.named);
+    }
 
     /**
      * Returns the tree of a schema, or a reference if it has a name.
      *
-     * @throws IllegalArgumentException if a different schema has the same name
+     * @throws IllegalArgumentException if a different schema has the same name, and neither gives way
      */
     Map<String, Object> schemaOrReference(JsonSchema schema) {
         return schema.name().map(name -> reference(name, schema)).orElseGet(() -> map(schema.keywords()));
     }
 
     private Map<String, Object> reference(String name, JsonSchema schema) {
+        if (!ofHost.getOrDefault(name, schema).equals(schema)) {
+            return reference(LIBRARY_PREFIX + name, schema);
+        }
         JsonSchema known = named.putIfAbsent(name, schema);
         if (known != null && !known.equals(schema)) {
             throw new IllegalArgumentException("schema: " + name + " (expected: one schema with this name)");
@@ -34,9 +64,7 @@ final class Components {
     Map<String, Object> schemas() {
         Map<String, Object> trees = new TreeMap<>();
         while (trees.size() < named.size()) {
-            for (JsonSchema schema : List.copyOf(named.values())) {
-                trees.computeIfAbsent(schema.name().orElseThrow(), name -> map(schema.keywords()));
-            }
+            Map.copyOf(named).forEach((name, schema) -> trees.computeIfAbsent(name, any -> map(schema.keywords())));
         }
         return trees;
     }

@@ -20,12 +20,13 @@ public final class OpenApiDocument {
 
     private static final String VERSION = "3.1.0";
 
-    private final Components components = new Components();
+    private final Components components;
     private final OperationMapper operations;
     private final SecurityRequirements security;
     private final Set<String> operationIds = new HashSet<>();
 
-    private OpenApiDocument(SecurityRequirements security) {
+    private OpenApiDocument(Components components, SecurityRequirements security) {
+        this.components = components;
         this.security = security;
         this.operations = new OperationMapper(components, security);
     }
@@ -35,10 +36,13 @@ public final class OpenApiDocument {
      *
      * @param title the title of the API
      * @param version the version of the API
-     * @throws IllegalArgumentException if two different schemas have the same name
+     * @param hostRoutes the routes in the table that are the host's; their schemas keep their names
+     * @throws IllegalArgumentException if two different schemas of the host, or two of the library, have the same name
      */
-    public static byte[] of(String title, String version, RouteTable table, SecurityRequirements security) {
-        return Yaml.document(new OpenApiDocument(security).tree(title, version, table));
+    public static byte[] of(
+            String title, String version, RouteTable table, List<Route> hostRoutes, SecurityRequirements security) {
+        Components components = Components.keepingNamesOf(hostRoutes);
+        return Yaml.document(new OpenApiDocument(components, security).tree(title, version, table));
     }
 
     private Map<String, Object> tree(String title, String version, RouteTable table) {

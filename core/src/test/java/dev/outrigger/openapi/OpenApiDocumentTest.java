@@ -44,7 +44,12 @@ class OpenApiDocumentTest {
     private static final Route HOSTS = Route.get("/hosts/own").handledBy(HANDLER);
 
     private static String written(SecurityRequirements callers, Route... routes) {
-        return new String(OpenApiDocument.of("Carts", "1.0", RouteTable.of("/ops", List.of(routes)), callers), UTF_8);
+        return written(callers, List.of(), routes);
+    }
+
+    private static String written(SecurityRequirements callers, List<Route> ofHost, Route... routes) {
+        RouteTable table = RouteTable.of("/ops", List.of(routes));
+        return new String(OpenApiDocument.of("Carts", "1.0", table, ofHost, callers), UTF_8);
     }
 
     private static SecurityRequirements rules(boolean certificateDemanded, AuthScheme... schemes) {
@@ -133,6 +138,29 @@ class OpenApiDocumentTest {
                                 .describedBy(Operation.of("carts").responses(200, "It.", Response.JSON, outer))
                                 .handledBy(HANDLER)))
                 .contains("    Cart:\n", "    Outer:\n");
+    }
+
+    @Test
+    void theHostKeepsTheNamesOfItsSchemas() {
+        JsonSchema outer = JsonSchema.listOf(JsonSchema.string().named("Cart")).named("OutriggerCart");
+        Route host = Route.get("/other")
+                .describedBy(Operation.of("carts").responses(200, "It.", Response.JSON, outer))
+                .handledBy(HANDLER);
+
+        assertThat(written(OPEN, List.of(host), CARTS, host))
+                .contains(
+                        "    Cart:\n      type: string\n",
+                        "    OutriggerCart:\n      type: array\n",
+                        "    OutriggerOutriggerCart:\n      type: object\n");
+    }
+
+    @Test
+    void aSchemaThatHostAndLibraryShareKeepsItsName() {
+        Route host = Route.get("/other")
+                .describedBy(Operation.of("carts").responses(200, "It.", Response.JSON, CART))
+                .handledBy(HANDLER);
+
+        assertThat(written(OPEN, List.of(host), CARTS, host)).isEqualTo(written(OPEN, CARTS, host));
     }
 
     @Test

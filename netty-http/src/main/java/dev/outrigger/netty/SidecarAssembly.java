@@ -282,7 +282,7 @@ final class SidecarAssembly {
         routes = new ArrayList<>(DryRunGuard.protect(routes));
         routes.addAll(extensionRoutes);
         routes.add(RegistryRoute.of(table, config.availableRoutes(), requestMetrics));
-        routes.add(OpenApiRoute.of(config.version, table, config.access.securityRequirements()));
+        routes.add(OpenApiRoute.of(config.version, table, hostRoutes, config.access.securityRequirements()));
         routes.addAll(config.routes);
         return RouteClashes.resolve(routes, hostRoutes, names);
     }

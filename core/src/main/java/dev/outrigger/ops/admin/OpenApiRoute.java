@@ -7,6 +7,7 @@ import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.openapi.OpenApiDocument;
 import dev.outrigger.openapi.SecurityRequirements;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Serves {@code GET /openapi.yaml}: an OpenAPI 3.1 document of all routes, created at the first request. */
@@ -25,13 +26,15 @@ public final class OpenApiRoute {
      *
      * @param version the version of the host's product
      * @param table called at the first request, when all routes are registered
+     * @param hostRoutes the routes in the table that are the host's
      * @param security how clients authenticate
      */
-    public static Route of(String version, Supplier<RouteTable> table, SecurityRequirements security) {
+    public static Route of(
+            String version, Supplier<RouteTable> table, List<Route> hostRoutes, SecurityRequirements security) {
         return Route.get("/openapi.yaml")
                 .summary("All routes as an OpenAPI document")
                 .describedBy(OPERATION)
-                .handledBy(new LazyResponse(
-                        () -> Response.of(200, YAML, OpenApiDocument.of(TITLE, version, table.get(), security))));
+                .handledBy(new LazyResponse(() ->
+                        Response.of(200, YAML, OpenApiDocument.of(TITLE, version, table.get(), hostRoutes, security))));
     }
 }

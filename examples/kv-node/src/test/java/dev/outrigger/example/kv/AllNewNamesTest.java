@@ -6,8 +6,10 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
+import dev.outrigger.http.Operation;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.json.JsonSchema;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import java.io.IOException;
@@ -42,13 +44,17 @@ class AllNewNamesTest {
     /** Each is a kind and a name, such as {@code check backup-latest} or {@code route GET /ready}. */
     private static Set<String> names;
 
+    private static String openApi;
+
     @BeforeAll
     static void findTheNames() throws IOException, UsageException {
         OpenApiFacts.of(Files.readString(ReleaseSample.RELEASES.resolve("07925c29/openapi.yaml"))).promises().stream()
                 .filter(fact -> !fact.contains(":"))
                 .forEach(route -> OLD.add("route " + route));
         try (Node node = EquippedNode.create(Files.createDirectory(directory.resolve("plain")), sidecar -> {})) {
-            names = namesOf(new AdminClient(node.start().opsAddress().getPort()));
+            AdminClient client = new AdminClient(node.start().opsAddress().getPort());
+            names = namesOf(client);
+            openApi = client.get("/openapi.yaml").body();
         }
     }
 
@@ -96,6 +102,37 @@ class AllNewNamesTest {
                                 ? Route.get(words[2])
                                 : Route.writing(Method.valueOf(words[1]), words[2]))
                         .handledBy(request -> Response.empty(204)));
+        }
+    }
+
+    @Test
+    void aHostThatHasAllNamesOfSchemasKeepsThem(@TempDir Path data) throws IOException, UsageException {
+        List<String> schemas = Pattern.compile("#/components/schemas/(\\w+)")
+                .matcher(openApi)
+                .results()
+                .map(reference -> reference.group(1))
+                .distinct()
+                .toList();
+        JsonSchema all = JsonSchema.object();
+        for (String name : schemas) {
+            all = all.field(name, JsonSchema.bool().named(name));
+        }
+        Route route = Route.get("/all")
+                .describedBy(Operation.of("host")
+                        .responses(200, "All.", Response.JSON, all)
+                        .error(404, "None."))
+                .handledBy(request -> Response.empty(204));
+
+        try (Node node = EquippedNode.create(data, sidecar -> sidecar.route(route))) {
+            AdminClient client = new AdminClient(node.start().opsAddress().getPort());
+            String document = client.get("/openapi.yaml").body();
+
+            assertThat(schemas).contains("JobPart", "ShardReplicas");
+            for (String name : schemas) {
+                assertThat(document).contains("\n    " + name + ":\n      type: boolean\n");
+            }
+            assertThat(OpenApiFacts.of(document).promises())
+                    .containsAll(OpenApiFacts.of(openApi).promises());
         }
     }
 
