@@ -28,6 +28,10 @@
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-backup</artifactId>
+            <!-- The tool has no metrics. This library also has a notice that its jars lack, so the build could not collect it. -->
+            <exclusions>
+                <exclusion><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId></exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>com.exceptionfactory.jagged</groupId>

@@ -26,7 +26,6 @@
         <license of="jagged" text="apache_v2/license.txt"/>
         <license of="jspecify" text="apache_v2/license.txt"/>
         <license of="picocli" text="apache_v2/license.txt"/>
-        <license of="simpleclient" text="apache_v2/license.txt"/>
         <license of="jline" text="bsd_3/license.txt.ftl" years="2002-2023" holder="the original author or authors" organization="JLine"/>
         <license of="progressbar" text="mit/license.txt.ftl" years="2015-2020" holder="Tongfei Chen"/>
         <license of="zstd-jni" text="bsd_2/license.txt.ftl" years="2015-present" holder="Luben Karavelov"/>
