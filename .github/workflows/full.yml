@@ -29,7 +29,7 @@ jobs:
     # As in ci.yml.
     container:
       image: node:22-bookworm
-      options: --init
+      options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/tools
