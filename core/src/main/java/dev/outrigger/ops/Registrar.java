@@ -56,7 +56,8 @@ public interface Registrar {
     Registrar prefixedMetrics(Function<? super SidecarContext, ? extends MetricsSource> source);
 
     /**
-     * Adds a line to the text of {@code GET /?verbose}. Callers without read permission do not see it.
+     * Adds a line to the text of {@code GET /?verbose}. Callers without read permission do not see it. If the host
+     * adds two lines with the same name, the later one replaces the earlier.
      *
      * @param name one short word before the line
      * @param line called for each request on the event loop; must not block. While it returns an empty text, the line

@@ -522,18 +522,33 @@ public final class OpsSidecarBuilder implements Registrar {
         return this;
     }
 
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Default: no routes of the host.
+     */
     @Override
     public OpsSidecarBuilder routes(Function<? super SidecarContext, ? extends List<Route>> routes) {
         config.routeFactories.add(requireNonNull(routes, "routes"));
         return this;
     }
 
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Default: no such source.
+     */
     @Override
     public OpsSidecarBuilder prefixedMetrics(Function<? super SidecarContext, ? extends MetricsSource> source) {
         config.metricsFactories.add(requireNonNull(source, "source"));
         return this;
     }
 
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Default: no line of the host.
+     */
     @Override
     public OpsSidecarBuilder statusLine(String name, Supplier<String> line) {
         config.statusLines.put(requireNonNull(name, "name"), requireNonNull(line, "line"));
@@ -657,12 +672,22 @@ public final class OpsSidecarBuilder implements Registrar {
         return this;
     }
 
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Default: no hook.
+     */
     @Override
     public OpsSidecarBuilder whenStarted(StartHook work) {
         config.startHooks.add(requireNonNull(work, "work"));
         return this;
     }
 
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Default: no hook.
+     */
     @Override
     public OpsSidecarBuilder whenDrained(ShutdownHook work) {
         config.shutdownHooks.add(requireNonNull(work, "work"));
