@@ -17,8 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
@@ -37,10 +35,7 @@ class ArchitectureTest {
 
     private static final String ROOT = "dev.outrigger.";
 
-    private static final JavaClasses OURS = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("/dev/outrigger/testing/"))
-            .importPackages("dev.outrigger");
+    private static final JavaClasses OURS = MainClasses.ALL;
 
     private static final String OPS = "dev.outrigger.ops..";
     private static final String HTTP = "dev.outrigger.http..";

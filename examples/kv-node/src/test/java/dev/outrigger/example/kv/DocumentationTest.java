@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.ModuleDescriptor;
@@ -54,12 +52,10 @@ class DocumentationTest {
                 .filter(Matcher::matches)
                 .map(row -> row.group(1))
                 .collect(toCollection(TreeSet::new));
-        Set<String> packages = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("dev.outrigger").stream()
-                        .map(JavaClass::getPackageName)
-                        .filter(name ->
-                                !name.startsWith("dev.outrigger.example") && !name.equals("dev.outrigger.testing"))
-                        .collect(toCollection(TreeSet::new));
+        Set<String> packages = MainClasses.ALL.stream()
+                .map(JavaClass::getPackageName)
+                .filter(name -> !name.startsWith("dev.outrigger.example"))
+                .collect(toCollection(TreeSet::new));
         assertThat(listed)
                 .as("the table of packages in docs/design/packages.md")
                 .isEqualTo(packages);
@@ -88,13 +84,11 @@ class DocumentationTest {
                     .map(ModuleDescriptor.Exports::source)
                     .forEach(packages::add);
         }
-        return new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages(packages).stream()
-                        .filter(type -> packages.contains(type.getPackageName()))
-                        .filter(type ->
-                                type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
-                        .map(JavaClass::getName)
-                        .collect(toCollection(TreeSet::new));
+        return MainClasses.ALL.stream()
+                .filter(type -> packages.contains(type.getPackageName()))
+                .filter(type -> type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
+                .map(JavaClass::getName)
+                .collect(toCollection(TreeSet::new));
     }
 
     private static List<ModuleDescriptor> ourModules() throws IOException {

@@ -85,6 +85,11 @@ public final class TestCertificates {
     private static void keytool(Path file, String alias, String name, String... more) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                // Otherwise most of its time goes into the JIT compiler, and into hashing a password that is no secret.
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                "-J-Dkeystore.pkcs12.macIterationCount=1",
                 "-genkeypair",
                 "-alias",
                 alias,
