@@ -64,6 +64,8 @@ module dev.outrigger.core {
     exports dev.outrigger.text to
             dev.outrigger.backup,
             dev.outrigger.netty;
+    exports dev.outrigger.version to
+            dev.outrigger.netty;
 
     requires com.fasterxml.jackson.core;
     requires transitive java.management;

@@ -4,6 +4,7 @@ import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.naming.NameKind;
 import dev.outrigger.naming.Namespace;
 import dev.outrigger.ops.internal.LibraryRegistrar;
+import dev.outrigger.version.OutriggerVersion;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -17,8 +18,10 @@ final class StatusLines {
         lines.put(name, line instanceof LibraryRegistrar.Line, line);
     }
 
-    /** Returns the lines by the names that are in effect. */
+    /** Returns the lines by the names that are in effect. The last one tells the version of the library. */
     Map<String, Supplier<String>> resolve(LibraryNames names) {
+        String version = "Outrigger " + OutriggerVersion.get();
+        put("sidecar", new LibraryRegistrar.Line(() -> version));
         return lines.resolve(names);
     }
 }

@@ -12,6 +12,7 @@ import dev.outrigger.http.Route;
 import dev.outrigger.ops.Extension;
 import dev.outrigger.ops.Registrar;
 import dev.outrigger.ops.internal.LibraryRegistrar;
+import dev.outrigger.testing.ProjectFiles;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,17 @@ final class NewNamesTest {
 
     private static String body(OpsSidecar sidecar, String path) {
         return SidecarClient.get(sidecar, path).body();
+    }
+
+    @Test
+    void theLineWithTheVersionGivesWayToo() {
+        String version = " +Outrigger " + ProjectFiles.version() + "\nsee ";
+        try (OpsSidecar sidecar = builder().start()) {
+            assertThat(body(sidecar, "/?verbose")).containsPattern("\nsidecar" + version);
+        }
+        try (OpsSidecar sidecar = builder().statusLine("sidecar", () -> "Envoy").start()) {
+            assertThat(body(sidecar, "/?verbose")).containsPattern("\nsidecar +Envoy\noutrigger-sidecar" + version);
+        }
     }
 
     @ParameterizedTest

@@ -17,7 +17,6 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.log.Log;
 import dev.outrigger.shard.ShardCounts;
-import dev.outrigger.version.OutriggerVersion;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -53,7 +52,6 @@ public final class StatusText implements Handler {
     private static final int MAX_MEMBERS = 20;
     private static final int MAX_STEPS = 3;
 
-    private final String outriggerVersion = OutriggerVersion.get();
     private final Node node;
     private final Supplier<HealthReport> latest;
     private final Supplier<Optional<ClusterHealth>> cluster;
@@ -63,7 +61,7 @@ public final class StatusText implements Handler {
     /**
      * @param cluster the health of the cluster; empty without one, and before it is known
      * @param leaveHasFailed whether this node failed to leave its cluster
-     * @param lines what extensions add, by the word before it
+     * @param lines what the host, extensions and the sidecar add, by the word before it
      */
     public StatusText(
             Node node,
@@ -127,7 +125,6 @@ public final class StatusText implements Handler {
                 table.add(name, text);
             }
         });
-        table.add("sidecar", "Outrigger " + outriggerVersion);
         table.add(
                 "see",
                 node.pathPrefix() + "/ready?verbose for the checks, and " + node.pathPrefix() + "/ for all routes");

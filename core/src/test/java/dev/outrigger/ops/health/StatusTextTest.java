@@ -20,7 +20,6 @@ import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.health.internal.SwitchableCheck;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.shard.ShardStatus;
-import dev.outrigger.testing.ProjectFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,9 +85,8 @@ class StatusTextTest {
                 checks    1, all well
                 shards    1 here, all well
                 backup    the last one was completed 20 h ago
-                sidecar   Outrigger %s
                 see       /ops/ready?verbose for the checks, and /ops/ for all routes
-                """.formatted(ProjectFiles.version()));
+                """);
     }
 
     @Test
