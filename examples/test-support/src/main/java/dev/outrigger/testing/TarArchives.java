@@ -8,7 +8,7 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** Unpacks {@code .tar.gz} files. Needs Commons Compress, which each module with backups has. */
+/** Unpacks our own {@code .tar.gz} files. Needs Commons Compress, which each module with backups has. */
 public final class TarArchives {
 
     private TarArchives() {}
@@ -24,7 +24,7 @@ public final class TarArchives {
                 new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)), "UTF-8")) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (isWanted.test(entry.getName())) {
-                    Path file = entry.resolveIn(target);
+                    Path file = target.resolve(entry.getName());
                     Files.createDirectories(entry.isDirectory() ? file : file.getParent());
                     if (entry.isLink()) {
                         Files.createLink(file, target.resolve(entry.getLinkName()));
