@@ -1,5 +1,6 @@
 package dev.outrigger.example.raft;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,7 +41,9 @@ class RollingRestartTest {
             assertThat(load.output()).doesNotContain("Error", "Could not connect");
 
             assertThat(clients.nonLinearizableKeys()).isEmpty();
-            assertThat(clients.refusals()).isEmpty();
+            assertThat(clients.refusals())
+                    .as(() -> cluster.names().stream().map(cluster::log).collect(joining("\n")))
+                    .isEmpty();
             System.out.printf(
                     "rolling restart: %d operations, %d connections moved, slowest answer %d ms%n",
                     clients.answered(),
