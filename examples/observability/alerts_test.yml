@@ -289,6 +289,22 @@ tests:
               summary: 'The check backup-state of n1:8080 fails'
               description: 'The node still serves requests. GET /health/checks/backup-state on this node says what is wrong, and what to do.'
               runbook: 'docs/troubleshooting.md#checkfailing'
+  # The upkeep of backups has stopped on one node. On the other, a new backup replaces a damaged one after ten minutes.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_health_status{job="db", instance="n1:8080", check="backup-upkeep", kind="readiness", critical="false"}'
+        values: '0x20'
+      - series: 'outrigger_health_status{job="db", instance="n2:8080", check="backup-upkeep", kind="readiness", critical="false"}'
+        values: '0x10 1x10'
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: CheckFailing
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n1:8080', check: 'backup-upkeep', kind: 'readiness', critical: 'false', severity: 'warning'}
+            exp_annotations:
+              summary: 'The check backup-upkeep of n1:8080 fails'
+              description: 'The node still serves requests. GET /health/checks/backup-upkeep on this node says what is wrong, and what to do.'
+              runbook: 'docs/troubleshooting.md#checkfailing'
   # One source of metrics fails in each scrape, and another one once.
   - interval: 1m
     input_series:

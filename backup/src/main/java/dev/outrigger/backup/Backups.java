@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.http.DroppedTableRoutes;
 import dev.outrigger.backup.internal.http.JobResponse;
 import dev.outrigger.backup.internal.http.JobRoutes;
 import dev.outrigger.backup.internal.http.ReplacementRoutes;
+import dev.outrigger.backup.internal.http.RequestListener;
 import dev.outrigger.backup.internal.http.RestoreRoutes;
 import dev.outrigger.backup.internal.jobs.BackupService;
 import dev.outrigger.backup.internal.jobs.BackupTask;
@@ -39,6 +40,7 @@ import dev.outrigger.backup.internal.schedule.LatestBackups;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
+import dev.outrigger.backup.internal.upkeep.UpkeepCheck;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
@@ -102,6 +104,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final JobStores jobStores;
     private final StateDirectoryCheck stateCheck;
     private final LocationCheck locationCheck;
+    private final UpkeepCheck upkeepCheck;
     private final Set<String> hostTaskTypes;
     private final TaskQueue queue;
     private final boolean startedByHost;
@@ -149,6 +152,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .mapToInt(task -> task.options().concurrency())
                 .sum();
         this.queue = latest.keepIn(TaskQueue.builder(jobStores.tasks()))
+                .keep(jobs -> UpkeepCheck.jobsToKeep(policies, jobs))
                 .workers(WORKERS + hostWorkers + chosen.workers())
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
@@ -172,12 +176,13 @@ public final class Backups implements Extension, AutoCloseable {
                 services,
                 new BackupHistory(this::jobs, topology::writesTo),
                 () -> !startedByHost || started);
+        this.upkeepCheck = new UpkeepCheck(services, maintenance, () -> started);
         addTaskTypes(settings.taskOptions);
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
     }
 
-    private Collection<Task> jobs() {
+    Collection<Task> jobs() {
         return queue.tasks();
     }
 
@@ -228,6 +233,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, stateCheck)
                 .check(LocationCheck.NAME, LocationCheck.OPTIONS, locationCheck)
                 .check(LatestBackups.CHECK, LatestBackups.OPTIONS, latest::check)
+                .check(UpkeepCheck.NAME, UpkeepCheck.OPTIONS, upkeepCheck)
                 .routes(this::routes)
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
                 .prefixedMetrics(sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest::metric))
@@ -251,7 +257,8 @@ public final class Backups implements Extension, AutoCloseable {
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
         routes.addAll(ReplacementRoutes.of(services.replacement(), search::note, sidecar));
         routes.addAll(RestoreRoutes.of(restores, maintenance, jobs, sidecar));
-        return DryRunGuard.protect(routes);
+        return DryRunGuard.protect(
+                new RequestListener(locationCheck::requestFailed, upkeepCheck::operatorHasActed).addTo(routes));
     }
 
     private BackupOverview.Node node() {
@@ -347,7 +354,7 @@ public final class Backups implements Extension, AutoCloseable {
         topology.close();
         queue.close();
         waitingBackups.close();
-        locationCheck.close(() -> search.close(stores::close));
+        locationCheck.close(() -> upkeepCheck.close(() -> search.close(stores::close)));
         jobStores.close();
     }
 }

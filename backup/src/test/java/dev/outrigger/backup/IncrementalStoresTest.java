@@ -90,19 +90,6 @@ class IncrementalStoresTest {
     }
 
     @Test
-    void aStoreThatRefusesAPieceHasNoDamage() throws Exception {
-        startInBucket(settings -> settings);
-        at.addLargeTable();
-        backUp("b1");
-        s3.policy = (action, resource) -> !action.equals("s3:GetObject") || !resource.endsWith("-3.zst");
-
-        String job = TestNode.jobIdOf(at.post("/backups/b1/verify", "{\"location\":\"" + ROOT + "\"}"));
-
-        at.node.await(job, "failed");
-        assertThat(s3.keys("kv/")).noneMatch(key -> key.contains("damaged"));
-    }
-
-    @Test
     void aSeriesEndsWhenItsPiecesAreLockedForLessThanHalfThePeriod() throws Exception {
         startInBucket(settings -> settings);
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);

@@ -106,6 +106,18 @@ class LocationCheckTest {
     }
 
     @Test
+    void aRefusedRequestWithoutAJobMakesItTryAtOnce() throws Exception {
+        start(builder -> builder);
+        awaitHealthy();
+        refused = Set.of(Operation.values());
+
+        assertThat(node.post("/backup", "{\"backup_id\":\"b1\",\"location\":\"" + ROOT + "\"}"))
+                .startsWith("502");
+
+        awaitFailure(REFUSED);
+    }
+
+    @Test
     void aRootThatRefusesWritesIsNoFaultOnceABackupBelowItHasSucceeded() throws Exception {
         refused = Set.of(Operation.PROBE);
         start(builder -> builder);

@@ -45,6 +45,18 @@ final class StoreHooks {
         };
     }
 
+    /** Each read of one object fails. */
+    static Hook unreadable(String object, StoreException failure) {
+        return new Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.READ && name.equals(object)) {
+                    throw failure;
+                }
+            }
+        };
+    }
+
     /** All operations fail. */
     static Hook failingAlways() {
         return new Hook() {

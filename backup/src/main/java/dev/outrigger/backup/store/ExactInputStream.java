@@ -51,7 +51,11 @@ public final class ExactInputStream extends BlockInputStream {
         try {
             return in.read(bytes, offset, length);
         } catch (IOException e) {
-            throw StoreException.of(e);
+            IOException converted = StoreException.of(e);
+            if (e instanceof StoreException || StoreException.isTimeout(e) || !(converted instanceof StoreException)) {
+                throw converted;
+            }
+            throw new StoreFaultException("reading: " + StoreException.textOf(e), object.name(), e);
         }
     }
 

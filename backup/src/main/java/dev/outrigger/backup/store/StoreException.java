@@ -77,9 +77,33 @@ public class StoreException extends IOException {
         return subject + " " + kind.words + ": " + reason;
     }
 
+    /** Tells whether the error of a job {@linkplain #describe describes} a failure that can pass. */
+    public static boolean describesWait(String error) {
+        return error.contains(STORE + " " + Kind.WAIT.words);
+    }
+
     /** Returns whether waiting does not help. */
     public boolean isPermanent() {
         return kind != Kind.WAIT;
+    }
+
+    /** Returns whether the object of the request may be the cause, so that the store fails for no other. False if the object is archived. */
+    public boolean mayConcernOneObject() {
+        return kind == Kind.REFUSED || getCause() instanceof EOFException;
+    }
+
+    /** Tells whether a disk or a connection has not answered in time. Java has no type for the timeout of a network file system. */
+    public static boolean isTimeout(IOException e) {
+        return e instanceof InterruptedIOException
+                || String.valueOf(e.getMessage()).endsWith("timed out");
+    }
+
+    /** Returns the words of the system without a path. An exception of the plain type has nothing else. */
+    public static String textOf(IOException e) {
+        String text = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
+        return text != null && (e instanceof FileSystemException || e.getClass() == IOException.class)
+                ? text
+                : e.getClass().getSimpleName();
     }
 
     /**

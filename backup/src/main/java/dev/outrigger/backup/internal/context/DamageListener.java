@@ -9,7 +9,7 @@ import dev.outrigger.backup.store.Location;
 public interface DamageListener {
 
     /**
-     * Called when a file of a backup is missing or corrupt.
+     * Called when a file of a backup is missing, corrupt or in doubt.
      *
      * @param reason for people
      */

@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.series.Series;
 import dev.outrigger.backup.internal.series.SeriesChoice;
 import dev.outrigger.backup.internal.series.Sweep;
+import dev.outrigger.backup.internal.verify.ResultWriter;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -54,12 +55,21 @@ final class BackupSeries {
             return Optional.empty();
         }
         attempt.lock().refresh();
-        return Optional.of(
-                new SeriesChoice(attempt.context(), repository, request.id(), attempt::warn, attempt.control())
-                        .choose(
-                                request.rule().orElseThrow(),
-                                length,
-                                attempt.snapshots().series().or(attempt.lock()::series)));
+        SeriesChoice choice =
+                new SeriesChoice(attempt.context(), repository, request.id(), attempt::warn, attempt.control());
+        SeriesId chosen = choice.choose(
+                request.rule().orElseThrow(),
+                length,
+                attempt.snapshots().series().or(attempt.lock()::series));
+        Optional<SeriesId> suspect = choice.withLostFile();
+        if (suspect.isPresent()) {
+            recordDamage(suspect.get(), "a member file is missing");
+        }
+        return Optional.of(chosen);
+    }
+
+    private void recordDamage(SeriesId series, String reason) throws IOException {
+        new ResultWriter(attempt.context(), repository, attempt.control()).recordInSeries(series, reason);
     }
 
     /** Tells whether somebody has found damage in the series since the attempt has joined it. The attempt may have used that piece. */
@@ -87,6 +97,7 @@ final class BackupSeries {
                     tables.stream().flatMap(table -> table.shards().stream()).toList(),
                     attempt.context().parallelShards());
             if (damage.isPresent()) {
+                recordDamage(id.get(), damage.get().reason());
                 throw new BackupConflictException(
                         damage.get().reason() + " (expected: nobody else writes or removes what is claimed)");
             }

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoredObject;
@@ -34,6 +35,22 @@ final class ResumedTableVerifier {
 
     /** Returns whether all files of the table exist unchanged. Then they count as written by this attempt. */
     boolean isIntact(ManifestTable table) throws IOException {
+        try {
+            return verify(table);
+        } catch (FailedReadException e) {
+            if (!e.persists()) {
+                throw e;
+            }
+            LOG.warn(
+                    "Backup {}: table {} is written again: {}",
+                    attempt.request().id(),
+                    table.name(),
+                    e.reason());
+            return false;
+        }
+    }
+
+    private boolean verify(ManifestTable table) throws IOException {
         control.phase(
                 "verifying table " + table.name(),
                 table.rawBytes(),

@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.pieces.PieceWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.series.SeriesBases;
+import dev.outrigger.backup.internal.verify.ResultWriter;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Writes shards of one snapshot, several at once: for the backup of this node, or for the coordinator of a cluster. Used by one thread. */
 public final class ShardBackup {
@@ -40,6 +42,9 @@ public final class ShardBackup {
 
     /** Limits how many shards are compressed at once. Others wait for the disk or the store meanwhile. */
     private final Semaphore compressing;
+
+    /** One record is enough, since it searches the whole series. */
+    private final AtomicBoolean recordsDamage = new AtomicBoolean();
 
     /** Follows the archives. Called by several threads. */
     @FunctionalInterface
@@ -148,6 +153,10 @@ public final class ShardBackup {
                                 sink, target.header(), target.shard().files()));
             } finally {
                 compressing.release();
+            }
+            Optional<String> damage = run.damageOfBase();
+            if (damage.isPresent() && !recordsDamage.getAndSet(true)) {
+                new ResultWriter(context, repository, control).recordInSeries(bases.series(), damage.get());
             }
             boolean isListed = false;
             try (ObjectSink sink = repository.createArchive(target.name(), summary.bytes())) {

@@ -48,6 +48,7 @@ public final class BackupExpiration {
     private final JobControl control;
     private final BackupTotals remaining = new BackupTotals();
     private Optional<SeriesId> newestSeries = Optional.empty();
+    private Optional<String> skipped = Optional.empty();
 
     public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
         this.context = context;
@@ -89,6 +90,11 @@ public final class BackupExpiration {
     /** Returns the series of the writer's newest incremental backup, after a rule was applied. Attempts at it may have left pieces. */
     public Optional<SeriesId> newestSeries() {
         return newestSeries;
+    }
+
+    /** Tells why no rule was applied, if the backups could not all be read. Nothing is known about them then. */
+    public Optional<String> skipped() {
+        return skipped;
     }
 
     /** Returns number and size of the backups of this node's writer that a rule has kept. */
@@ -160,8 +166,10 @@ public final class BackupExpiration {
     }
 
     private void reportSkipped(Exception reason) {
-        control.log("no rule deletes a backup now, since those of writer " + context.writer() + " cannot all be read: "
+        skipped = Optional.of("no rule deletes a backup now, since those of writer " + context.writer()
+                + " cannot all be read: "
                 + (reason instanceof IOException failure ? Repositories.describe(failure) : reason.getMessage()));
+        skipped.ifPresent(control::log);
         LOG.warn("No rule deletes a backup now, since those of writer {} cannot all be read", context.writer(), reason);
     }
 

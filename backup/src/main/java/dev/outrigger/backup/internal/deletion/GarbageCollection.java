@@ -22,8 +22,6 @@ import dev.outrigger.backup.internal.retention.BackupTotals;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -47,7 +45,6 @@ import java.util.function.Function;
 public final class GarbageCollection {
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final Duration LONG = Duration.ofDays(1);
 
     private final BackupContext context;
     private final BackupRepository repository;
@@ -237,34 +234,14 @@ public final class GarbageCollection {
                 report.leftAlone(lock.id(), "its lock is unreadable, so an operator must abort it");
                 return false;
             }
-            LockRecord owner = lock.lock().get();
-            if (!owner.nodeId().equals(context.nodeId())) {
-                reportIfOld(lock, owner);
-                return false;
-            }
-            WriterState writer = jobs.apply(owner.jobId());
-            if (writer == WriterState.UNKNOWN) {
-                report.leftAlone(
-                        lock.id(),
-                        "this node has no job " + owner.jobId() + ": another process with the node id " + owner.nodeId()
-                                + " may be writing it. If not, an operator must abort it");
-            }
-            return writer == WriterState.ENDED;
-        }
-
-        /** Warns of a backup that another node has not continued for a day. It may also write a large table. */
-        private void reportIfOld(StoredLock lock, LockRecord owner) throws IOException {
-            Instant now = context.clock().instant();
-            Instant written = repository.modifiedAt(new LockName(lock.id())).orElse(now);
-            if (Duration.between(written, now).compareTo(LONG) > 0) {
-                String reason = "node " + owner.nodeId() + " is writing it, but has recorded no progress since "
-                        + written
-                        + ". If that node is gone, send DELETE /backups/"
-                        + lock.id().clientId() + "?unfinished=true&location="
-                        + location.replace("%", "%25").replace("+", "%2B").replace("&", "%26");
+            Optional<LostWriter> lost = LostWriter.find(context, repository, jobs, lock);
+            if (lost.isPresent()) {
+                String reason = lost.get().evidence() + ". " + lost.get().remedy();
                 report.leftAlone(lock.id(), reason);
                 LOG.warn("Files of backup {} stay: {}", lock.id().clientId(), reason);
             }
+            LockRecord owner = lock.lock().get();
+            return owner.nodeId().equals(context.nodeId()) && jobs.apply(owner.jobId()) == WriterState.ENDED;
         }
 
         /** Removes a file or the result of a verification that a process has written after the backup was deleted or aborted. */

@@ -13,6 +13,7 @@ import dev.outrigger.http.Handler;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Request;
+import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.TypedValues;
@@ -60,7 +61,18 @@ public final class ErrorMapping {
 
     /** Returns a handler that responds with a problem document when a request is rejected or the store fails. */
     public static Handler wrap(Handler handler) {
-        return request -> {
+        return new Mapped(handler, () -> {});
+    }
+
+    /** Returns a handler that also reports each failure of the store. One that is not {@linkplain #wrap wrapped} uses no store. */
+    static Handler observed(Handler handler, Runnable storeFailed) {
+        return handler instanceof Mapped mapped ? new Mapped(mapped.handler(), storeFailed) : handler;
+    }
+
+    private record Mapped(Handler handler, Runnable storeFailed) implements Handler {
+
+        @Override
+        public Response handle(Request request) throws Exception {
             try {
                 return handler.handle(request);
             } catch (RejectedRequestException e) {
@@ -71,6 +83,7 @@ public final class ErrorMapping {
             } catch (TaskStoreException e) {
                 throw answer(e, request);
             } catch (StoreFullException e) {
+                storeFailed.run();
                 LOG.warn("Request {}: the location is full", request.requestId(), e);
                 throw Problem.of(
                                 507,
@@ -84,9 +97,10 @@ public final class ErrorMapping {
                     throw STATE_FULL.asException();
                 }
                 LOG.warn("Request {}: the store of backups failed", request.requestId(), e);
+                storeFailed.run();
                 throw answer(e).asException();
             }
-        };
+        }
     }
 
     static ProblemException answer(TaskRefusedException e) {

@@ -69,6 +69,9 @@ public final class BackupTask extends JobAttempt {
                 request.location(),
                 location -> maintenance.submitAfterBackup(
                         location, outcome.increment().isPresent()));
+        if (services.policies().at(request.location()).isPresent()) {
+            services.metrics().at(request.location()).recordChange();
+        }
         return new TaskResult(Optional.of(document));
     }
 

@@ -29,8 +29,9 @@ public final class DamageReporter implements DamageListener {
         this.metrics = metrics;
     }
 
+    /** Several shards fail at once. One after the other, the later ones find their damage stored. */
     @Override
-    public void damaged(Location location, BackupId backup, BackupFile file, String reason) {
+    public synchronized void damaged(Location location, BackupId backup, BackupFile file, String reason) {
         try (BackupRepository repository = repositories.open(location)) {
             new BackupVerifier(context, repository, JobControl.NONE)
                     .recordDamage(backup, file.name(), reason)

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Removes the files of one deleted backup, or all expired backups at a location and what dead writers have left.
@@ -61,6 +62,7 @@ public final class GcTask extends MaintenanceTask {
         List<BackupId> expired = selection.isPresent() ? expiration.run(selection.get()) : expiration.run(rule);
         GcResult collected;
         if (request instanceof MaintenanceRequest.AfterBackup
+                && expiration.skipped().isEmpty()
                 && lastCollection != null
                 && services.nanoTime().getAsLong() - lastCollection < INTERVAL.toNanos()) {
             summary.recordBackups(context.writer(), expiration.remaining());
@@ -73,7 +75,7 @@ public final class GcTask extends MaintenanceTask {
         summary.recordAllVerified(stored.verifications().damaged(), List.of());
         CompletedRehearsal.read(stored, context.writer()).ifPresent(summary::recordRehearsal);
         return TaskResult.of(json -> {
-            write(json, collected, repository.caveats());
+            write(json, collected, repository.caveats(), expiration.skipped().filter(any -> rule.isPresent()));
             writeExpired(json, expired, rule);
         });
     }
@@ -86,6 +88,7 @@ public final class GcTask extends MaintenanceTask {
         if (!request.dryRun()) {
             services.metrics().recordAbortedUploads(collected.abortedUploads());
             summary.recordAllPieces(collected.pieceBytes());
+            summary.recordLeftAlone(collected.leftAlone());
             maintenance.lastCollections.put(request.location(), begin);
         }
         return collected;
@@ -98,10 +101,11 @@ public final class GcTask extends MaintenanceTask {
             summary.recordDeleted(id);
             summary.recordPieces(removed.pieceBytes());
         }
-        return TaskResult.of(json -> write(json, removed, repository.caveats()));
+        return TaskResult.of(json -> write(json, removed, repository.caveats(), Optional.empty()));
     }
 
-    private static void write(JsonWriter json, GcResult collected, List<StoreCaveat> caveats) {
+    private static void write(
+            JsonWriter json, GcResult collected, List<StoreCaveat> caveats, Optional<String> warning) {
         boolean isKept = caveats.contains(StoreCaveat.KEEPS_VERSIONS);
         json.strings("deleted", BackupJson.ids(collected.deleted()))
                 .strings("given_up", BackupJson.ids(collected.givenUp()))
@@ -113,8 +117,10 @@ public final class GcTask extends MaintenanceTask {
         if (isKept) {
             json.field("noncurrent_bytes", collected.bytes());
         }
-        if (!caveats.isEmpty()) {
-            json.strings("warnings", caveats.stream().map(StoreCaveat::warning).toList());
+        List<String> warnings = Stream.concat(warning.stream(), caveats.stream().map(StoreCaveat::warning))
+                .toList();
+        if (!warnings.isEmpty()) {
+            json.strings("warnings", warnings);
         }
     }
 

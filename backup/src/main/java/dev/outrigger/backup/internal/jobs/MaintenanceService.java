@@ -251,7 +251,7 @@ public final class MaintenanceService {
     }
 
     /** Returns the state of a job of this node. */
-    private WriterState writerState(String jobId) {
+    public WriterState writerState(String jobId) {
         try {
             return services.queue()
                     .find(new TaskId(jobId))

@@ -28,6 +28,10 @@ abstract class MaintenanceTask extends JobAttempt {
     protected final TaskResult attempt() throws IOException, RejectedRequestException {
         try (BackupRepository repository = services.repositories().open(request.location())) {
             return attempt(repository);
+        } finally {
+            if (!request.dryRun()) {
+                summary.recordChange();
+            }
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.repository.VerificationResult;
@@ -137,9 +138,7 @@ public final class RehearsalTask extends MaintenanceTask {
         BackupVerifier verifier = new BackupVerifier(context, repository, control);
         long compared = 0;
         List<ManifestTable> tables = restorable(smallestFirst(backup));
-        repository.statReadable(
-                tables.stream().flatMap(ManifestTable::files).toList(),
-                context.parallelShards()); // Names all that is archived.
+        requireNotArchived(tables, repository);
         control.total(backup.rawBytes(), backup.shardCount());
         for (ManifestTable table : tables) {
             control.phase(
@@ -161,9 +160,20 @@ public final class RehearsalTask extends MaintenanceTask {
         if (verifier.recordRestore(backup, earlier)) {
             write(proven, repository);
         }
+        summary.recordVerified(VerificationResult.of(backup.id(), backup.token(), 0, List.of()));
         summary.recordRehearsal(proven);
         control.recordRate(summary, true);
         return result(backup, BY_RESTORE, compared);
+    }
+
+    /** Names all that is archived at once. */
+    private void requireNotArchived(List<ManifestTable> tables, BackupRepository repository) throws IOException {
+        try {
+            repository.statReadable(
+                    tables.stream().flatMap(ManifestTable::files).toList(), context.parallelShards());
+        } catch (FailedReadException e) {
+            control.log(e.reason()); // The rehearsal of its table tries again, and records it.
+        }
     }
 
     /** Returns the tables that a restore would not skip. Fails where that would fail, which shows only when it replaces a table. */

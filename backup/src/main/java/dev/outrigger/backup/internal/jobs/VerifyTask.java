@@ -28,7 +28,7 @@ public final class VerifyTask extends MaintenanceTask {
 
     private final Consumer<Location> repair;
 
-    /** @param repair called once after the verification of all backups if there is new damage */
+    /** @param repair called once at the end if there is new damage */
     public VerifyTask(JobServices services, TaskContext task, Consumer<Location> repair) {
         super(services, task);
         this.repair = repair;
@@ -50,6 +50,9 @@ public final class VerifyTask extends MaintenanceTask {
         verifier.announceTotal(List.of(backup));
         BackupVerifier.Verified verified = verifier.verify(backup);
         record(verified);
+        if (verified.newDamage()) {
+            JobServices.followUp(request.location(), repair);
+        }
         return TaskResult.of(json -> {
             verified.result().write(json, MAX_FINDINGS);
             json.field("stored", verified.stored());

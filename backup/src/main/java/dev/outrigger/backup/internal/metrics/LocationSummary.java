@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** What this node has last found out about the backups at one location. Safe for use by many threads. */
 public final class LocationSummary {
@@ -35,6 +36,8 @@ public final class LocationSummary {
     private volatile Optional<CompletedRehearsal> rehearsal = Optional.empty();
     private volatile Duration longestRestore = Duration.ZERO;
     private volatile long orphans;
+    private volatile List<BackupId> leftAlone = List.of();
+    private final AtomicLong changes = new AtomicLong();
 
     record FileCounts(long missing, long corrupt) {
 
@@ -68,6 +71,7 @@ public final class LocationSummary {
     /** Adds damage that a restore has found. It may be a part of what is known already. */
     public synchronized void recordDamage(VerificationResult result) {
         damaged.merge(result.id(), FileCounts.of(result), FileCounts::max);
+        recordChange();
     }
 
     public synchronized void recordDeleted(BackupId id) {
@@ -78,6 +82,25 @@ public final class LocationSummary {
     public synchronized void recordCollection(BackupTotals all, long orphanFiles) {
         totals = all.get();
         orphans = orphanFiles;
+    }
+
+    /** Records the backups whose files the last garbage collection has not dared to remove. */
+    public void recordLeftAlone(List<BackupId> backups) {
+        leftAlone = List.copyOf(backups);
+    }
+
+    public List<BackupId> leftAlone() {
+        return leftAlone;
+    }
+
+    /** Records that a job may have changed which backups exist, or which of them are good. */
+    public void recordChange() {
+        changes.incrementAndGet();
+    }
+
+    /** Returns how often that was recorded. */
+    public long changes() {
+        return changes.get();
     }
 
     /** Records the backups of one writer, and keeps what is known of others. */

@@ -84,6 +84,11 @@ public final class LocationCheck implements HealthCheck {
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
     }
 
+    /** Called when a request has failed because of a location. The next call of the check tries them again. Does not block. */
+    public void requestFailed() {
+        trials.forEach(LocationTrial::requestFailed);
+    }
+
     /**
      * Ends the trials. One that is about to end may remove its files first.
      *

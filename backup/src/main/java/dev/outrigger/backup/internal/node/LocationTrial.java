@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 /**
  * Tries one location again and again, each time on a new thread, since a disk or a store may hang. Safe for use by many threads.
  *
- * <p>The first trial writes, and so does each one after a failure of a trial or of a backup. All others only read.
+ * <p>The first trial writes, and so does each one after a failure of a trial, a backup or a request. All others only read.
  */
 final class LocationTrial {
 
@@ -42,6 +42,11 @@ final class LocationTrial {
     private Optional<Finding> last = Optional.empty();
     private long changedAt;
     private Optional<BackupHistory.Write> knownWrite = Optional.empty();
+    private boolean requestFailed;
+
+    /** Whether a failed request was the reason for the latest trial. */
+    private boolean afterRequest;
+
     private boolean closed;
 
     /**
@@ -79,15 +84,22 @@ final class LocationTrial {
         return onlyRead;
     }
 
-    /** Starts a trial if one is due. A backup that contradicts the last trial makes the next one due. */
+    synchronized void requestFailed() {
+        requestFailed = true;
+    }
+
+    /** Starts a trial if one is due. A backup or a request that contradicts the last trial makes the next one due. */
     synchronized void startIfDue() {
         if (closed || running.isPresent()) {
             return;
         }
         Optional<BackupHistory.Write> write = history.latestWrite(location);
         boolean failed = last.flatMap(Finding::failure).isPresent();
-        boolean contradicts = !write.equals(knownWrite)
-                && write.filter(latest -> latest.succeeded() == failed).isPresent();
+        // A client may repeat a request that fails for a reason of its own, such as a forbidden prefix.
+        boolean byRequest = requestFailed && !failed && (!afterRequest || hasLasted(INTERVAL_AFTER_FAILURE));
+        boolean contradicts = byRequest
+                || (!write.equals(knownWrite)
+                        && write.filter(latest -> latest.succeeded() == failed).isPresent());
         knownWrite = write;
         if (last.isEmpty() || contradicts || hasLasted(failed ? INTERVAL_AFTER_FAILURE : INTERVAL)) {
             Depth depth = onlyRead
@@ -97,6 +109,8 @@ final class LocationTrial {
             thread.setDaemon(true);
             thread.start();
             running = Optional.of(thread);
+            requestFailed = false;
+            afterRequest = byRequest;
             changedAt = nanoTime.getAsLong();
         }
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.StoredObject;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -75,9 +76,11 @@ public record Piece(PieceName name, long bytes, Sha256 sha256, long rawBytes, Sh
                 .getBytes(US_ASCII);
     }
 
-    /** Tells whether an object is still what was written. */
-    boolean isUnchanged(StoredObject found) {
-        return found.bytes() == bytes && versionOf(found).equals(version);
+    /** Tells whether an object is still what was written, and can be read now. */
+    boolean isUnchanged(ObjectStatus found) {
+        return !found.archived()
+                && found.object().bytes() == bytes
+                && versionOf(found.object()).equals(version);
     }
 
     /** Tells why what is at the location cannot be this piece, without reading it; empty if it has the right length. */
@@ -87,11 +90,16 @@ public record Piece(PieceName name, long bytes, Sha256 sha256, long rawBytes, Sh
                 : found.filter(stored -> stored.bytes() != bytes).map(any -> differs());
     }
 
+    /** Returns how a reason that concerns this piece begins. */
+    String label() {
+        return REASON + name;
+    }
+
     String missing() {
-        return REASON + name + MISSING;
+        return label() + MISSING;
     }
 
     String differs() {
-        return REASON + name + " is not the one that the list vouches for";
+        return label() + " is not the one that the list vouches for";
     }
 }

@@ -13,11 +13,9 @@ import dev.outrigger.backup.internal.manifest.ShardPieces;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RunId;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoreException;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
@@ -53,19 +51,19 @@ public final class PieceList implements Closeable {
     /** @throws CorruptArchiveException if the list is missing, or differs from the manifest's hash */
     static PieceList open(ObjectStore store, ManifestShard shard) throws IOException {
         BackupFile file = shard.file();
+        StoredFile stored = StoredFile.of(store, file.name());
         if (file.bytes() <= MAX_BYTES_IN_MEMORY) {
-            byte[] text = store.read(file.name(), (int) file.bytes() + 1).orElseThrow(() -> missing(file));
+            byte[] text = stored.read((int) file.bytes() + 1).orElseThrow(() -> missing(file));
             require(file.matches(text.length, Sha256.of(text)), file);
             return new PieceList(shard, new ByteArrayInputStream(text));
         }
         try {
-            require(file.matches(store.read(file.name()).orElseThrow(() -> missing(file)), TransferControl.NONE), file);
+            require(file.matches(stored.open().orElseThrow(() -> missing(file)), TransferControl.NONE), file);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Interrupts.toIoException(e);
         }
-        return new PieceList(
-                shard, new BufferedInputStream(store.read(file.name()).orElseThrow(() -> missing(file))));
+        return new PieceList(shard, new BufferedInputStream(stored.open().orElseThrow(() -> missing(file))));
     }
 
     private static CorruptArchiveException missing(BackupFile file) {
@@ -103,17 +101,14 @@ public final class PieceList implements Closeable {
 
     private int readLine() throws IOException {
         int length = 0;
-        try {
-            while (length < line.length && (length == 0 || line[length - 1] != '\n')) {
-                int next = in.read();
-                if (next < 0) {
-                    break;
-                }
-                line[length++] = (byte) next;
+        while (length < line.length && (length == 0 || line[length - 1] != '\n')) {
+            int next = in.read();
+            if (next < 0) {
+                break;
             }
-        } catch (EOFException e) { // The store gave fewer bytes than the object has.
-            throw StoreException.of(e);
+            line[length++] = (byte) next;
         }
+
         return length;
     }
 

@@ -13,12 +13,14 @@ import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -110,11 +112,18 @@ public final class PieceStore {
         return store.stat(name.file());
     }
 
+    /** Returns when a piece was written, by the clock of the store, if it exists. */
+    public Optional<Instant> modifiedAt(PieceName name) throws IOException {
+        return store.modifiedAt(name.file());
+    }
+
     /** Tells whether a piece is still the object that was written, and can be read now. */
     public boolean isUnchanged(Piece piece) throws IOException {
-        return store.status(piece.name().file())
-                .filter(status -> !status.archived() && piece.isUnchanged(status.object()))
-                .isPresent();
+        return status(piece).filter(piece::isUnchanged).isPresent();
+    }
+
+    Optional<ObjectStatus> status(Piece piece) throws IOException {
+        return StoredFile.of(store, piece).status();
     }
 
     /**
@@ -171,7 +180,7 @@ public final class PieceStore {
 
     Optional<InputStream> read(Piece piece) throws IOException {
         try {
-            return store.read(piece.name().file());
+            return StoredFile.of(store, piece).open();
         } catch (ArchivedObjectsException e) {
             // To name them all would take a request for each piece.
             throw new StoreException(

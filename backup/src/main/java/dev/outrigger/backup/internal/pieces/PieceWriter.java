@@ -1,11 +1,13 @@
 package dev.outrigger.backup.internal.pieces;
 
+import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.tar.CompressedOutput;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.archive.tar.Digests;
 import dev.outrigger.backup.internal.archive.tar.TarSink;
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -16,6 +18,7 @@ import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RunId;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.backup.store.StoredObject;
@@ -59,6 +62,8 @@ public final class PieceWriter implements Closeable {
     private long bytes;
     private long addedBytes;
     private long lostPieces;
+    private boolean hasReadReplaced;
+    private Optional<String> damage = Optional.empty();
 
     /** @param backup whose member file in the series is written */
     public PieceWriter(
@@ -102,9 +107,10 @@ public final class PieceWriter implements Closeable {
         try (PieceList pieces = store.list(earlier)) {
             base.load(pieces, MAX_BASE_PIECES / Math.max(1, context.parallelShards()));
         } catch (CorruptArchiveException e) {
+            damage = Optional.of(String.valueOf(e.getMessage()));
             control.log("shard " + earlier.describe() + " is sent whole: " + e.getMessage());
         } catch (StoreException e) {
-            if (!e.isPermanent()) {
+            if (!e.isPermanent() && !(e instanceof FailedReadException failed && failed.persists())) {
                 throw e;
             }
             control.log("shard " + earlier.describe() + " is sent whole, since "
@@ -140,14 +146,46 @@ public final class PieceWriter implements Closeable {
     }
 
     private boolean isUsable(Piece piece) throws IOException {
-        boolean usable = store.isUnchanged(piece);
-        if (!usable && lostPieces++ == 0) {
+        try {
+            Optional<ObjectStatus> found = store.status(piece);
+            if (found.filter(piece::isUnchanged).isPresent()) {
+                return true;
+            }
+            if (damage.isEmpty()) {
+                damage = findDamage(piece, found);
+            }
+        } catch (FailedReadException e) {
+            if (!e.persists()) {
+                throw e;
+            }
+        }
+        if (lostPieces++ == 0) {
             LOG.warn(
                     "Backup {}: {} is missing, replaced or archived. Such pieces are sent again; verify the earlier backups",
                     next.writer(),
                     piece.name());
         }
-        return usable;
+        return false;
+    }
+
+    /** Another version is no damage by itself: all pieces have one after a copy of the location. So only the first such piece is read. */
+    private Optional<String> findDamage(Piece piece, Optional<ObjectStatus> found) throws IOException {
+        Optional<String> visible = piece.findDamage(found.map(ObjectStatus::object));
+        if (visible.isPresent() || hasReadReplaced || found.orElseThrow().archived()) {
+            return visible;
+        }
+        hasReadReplaced = true;
+        try {
+            return store.findDamage(piece, TransferControl.NONE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Interrupts.toIoException(e);
+        }
+    }
+
+    /** Returns the first damage that was found in the base, after the tar has ended. This run does not rest on it. */
+    public Optional<String> damageOfBase() {
+        return damage;
     }
 
     private Piece write(RawPiece raw, Sha256 id) throws IOException {

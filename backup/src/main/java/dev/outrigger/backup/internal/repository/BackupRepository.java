@@ -11,7 +11,9 @@ import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.pieces.StoredFile;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
@@ -140,7 +142,17 @@ public final class BackupRepository implements AutoCloseable {
 
     /** Opens the stored bytes of a data file for reading, if it exists. */
     public Optional<InputStream> read(BackupFile file) throws IOException {
-        return store.read(file.name());
+        return StoredFile.of(store, file.name()).open();
+    }
+
+    /**
+     * Tells whether a failure is <em>doubt</em>: the file fails again and again, while the store returns the manifest of its backup.
+     *
+     * @throws IOException if the store fails for the manifest too, or in another way
+     */
+    public boolean isDoubt(FailedReadException failure, BackupId backup) throws IOException {
+        return failure.persistsWhile(
+                () -> store.read(new BackupNames(backup).manifest(), 1).isPresent());
     }
 
     /** Returns length and version of a file, if it exists. */
@@ -155,8 +167,10 @@ public final class BackupRepository implements AutoCloseable {
      * @throws ArchivedObjectsException if some are archived; names them all
      */
     public List<Optional<StoredObject>> statReadable(List<BackupFile> files, int parallelShards) throws IOException {
-        List<Optional<ObjectStatus>> found =
-                lookUp(files.stream().map(BackupFile::name).toList(), store::status, parallelShards);
+        List<Optional<ObjectStatus>> found = lookUp(
+                files.stream().map(BackupFile::name).toList(),
+                name -> StoredFile.of(store, name).status(),
+                parallelShards);
         List<ObjectName> archived = found.stream()
                 .flatMap(Optional::stream)
                 .filter(ObjectStatus::archived)

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
@@ -26,10 +27,20 @@ public record DamagedFile(ObjectName file, Optional<String> shardName, FileState
         return new DamagedFile(file, Optional.empty(), FileState.CORRUPT, reason);
     }
 
-    /** Returns a file that exists. If it is the list of a missing piece, that counts as a missing file. */
+    /** Returns a file in the state that a reason tells. The list of a missing piece counts as a missing file. */
     public static DamagedFile of(ObjectName file, String reason) {
         return new DamagedFile(
-                file, Optional.empty(), Piece.isMissing(reason) ? FileState.MISSING : FileState.CORRUPT, reason);
+                file,
+                Optional.empty(),
+                Piece.isMissing(reason) || reason.equals(BackupFile.missing(file))
+                        ? FileState.MISSING
+                        : FileState.CORRUPT,
+                reason);
+    }
+
+    /** Tells whether the store has not returned the file, which may be intact. It counts as corrupt, since earlier releases know no third state. */
+    public boolean isDoubt() {
+        return FailedReadException.isReason(reason);
     }
 
     public DamagedFile withShardName(Optional<String> newName) {

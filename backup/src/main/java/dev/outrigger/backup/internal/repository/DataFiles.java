@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
+import dev.outrigger.backup.internal.pieces.StoredFile;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
@@ -111,7 +112,8 @@ public final class DataFiles {
         BackupFile file = table.metadata()
                 .orElseThrow(() -> new BadManifestException("table " + table.name() + " is not in the backup"));
         UnaryOperator<InputStream> decryption = decryption(file);
-        byte[] stored = store.read(file.name(), TableMetadata.MAX_BYTES + MAX_ENCRYPTION_BYTES)
+        byte[] stored = StoredFile.of(store, file.name())
+                .read(TableMetadata.MAX_BYTES + MAX_ENCRYPTION_BYTES)
                 .orElseThrow(() -> new BadManifestException(BackupFile.missing(file.name())));
         if (!file.matches(stored.length, Sha256.of(stored))) {
             throw new BadManifestException(BackupFile.differs(file.name()));
@@ -146,7 +148,7 @@ public final class DataFiles {
     /** Reads every stored byte of a file, and tells whether it has the expected length and hash. Needs no key. */
     public boolean matchesHash(BackupFile file, TransferControl transferControl)
             throws IOException, InterruptedException {
-        Optional<InputStream> found = store.read(file.name());
+        Optional<InputStream> found = StoredFile.of(store, file.name()).open();
         return found.isPresent() && file.matches(found.get(), transferControl);
     }
 }

@@ -13,7 +13,6 @@ import dev.outrigger.backup.internal.pieces.PieceInput;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.StoreException;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.UnaryOperator;
@@ -47,16 +46,13 @@ public final class ShardDownload {
     public void fetch(TableName table, ManifestShard shard, ArchiveDestination destination)
             throws IOException, InterruptedException, BadManifestException {
         UnaryOperator<InputStream> decryption = repository.files().decryption(shard.file());
-        try {
-            ArchiveHeader header = shard.pieces().isPresent()
-                    ? readPieces(shard, decryption, destination)
-                    : readArchive(shard, decryption, destination);
-            if (header.shard().id() != shard.id() || !header.table().equals(table)) {
-                throw new BadManifestException("file: " + shard.file().name() + " holds another shard");
-            }
-        } catch (EOFException e) { // Only the store throws this: it gave fewer bytes than the object has.
-            throw StoreException.of(e);
+        ArchiveHeader header = shard.pieces().isPresent()
+                ? readPieces(shard, decryption, destination)
+                : readArchive(shard, decryption, destination);
+        if (header.shard().id() != shard.id() || !header.table().equals(table)) {
+            throw new BadManifestException("file: " + shard.file().name() + " holds another shard");
         }
+
         control.shardDone();
     }
 

@@ -8,6 +8,8 @@ import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
+import dev.outrigger.backup.internal.pieces.StoredFile;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
@@ -61,16 +63,34 @@ public final class StoredManifests {
 
     /**
      * Does the same for work on many backups, which must not fail for ever because of one of them. A manifest that exists also counts as
-     * malformed if the store refuses to return it, for example since it has another owner or was moved to an archive.
+     * malformed if the store does not return it, for example since it has a bad sector or another owner, or was moved to an archive.
      */
     public Optional<Manifest> readOrMalformed(BackupId id) throws IOException, BadManifestException {
         try {
             return read(id);
         } catch (StoreException e) {
-            if (!e.isPermanent() || store.stat(new BackupNames(id).manifest()).isEmpty()) {
+            if (!isUnreadable(id, e)) {
                 throw e;
             }
             throw new BadManifestException("the storage does not return the manifest: " + e.reason());
+        }
+    }
+
+    /** Tells whether a manifest that the store has not returned exists, and another attempt would fail too. */
+    public boolean isUnreadable(BackupId id, StoreException failure) throws IOException {
+        ObjectName name = new BackupNames(id).manifest();
+        FailedReadException.Comparison exists = () -> store.stat(name).isPresent();
+        if (failure.isPermanent()) {
+            return exists.succeeds();
+        }
+        if (!failure.mayConcernOneObject()) {
+            return false;
+        }
+        try {
+            StoredFile.of(store, name).read(ManifestCodec.MAX_BYTES + 1);
+            return false;
+        } catch (FailedReadException e) {
+            return e.persistsWhile(exists);
         }
     }
 

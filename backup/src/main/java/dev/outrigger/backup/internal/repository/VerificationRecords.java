@@ -54,7 +54,7 @@ public final class VerificationRecords {
      * Returns those tables of a backup of which verifications or restores have found a file damaged.
      *
      * @param results all results of the backup
-     * @return empty if that is not completely known
+     * @return empty if that is not completely known, also if a file is in doubt
      */
     public Optional<Set<TableName>> damagedTables(List<TableName> tables, List<VerificationName> results)
             throws IOException {
@@ -62,7 +62,8 @@ public final class VerificationRecords {
         for (VerificationName name : results) {
             if (name.outcome() == Outcome.DAMAGED) {
                 Optional<VerificationResult> result = read(name).map(VerificationRecord::result);
-                if (result.filter(VerificationResult::isComplete).isEmpty()) {
+                if (result.filter(known -> known.isComplete() && !known.hasDoubt())
+                        .isEmpty()) {
                     return Optional.empty();
                 }
                 result.get().findings().stream()
@@ -91,6 +92,17 @@ public final class VerificationRecords {
             read(name).map(VerificationRecord::result).ifPresent(damaged::add);
         }
         return damaged;
+    }
+
+    /** Tells whether the stored results of a backup have some findings. They may have more, and another result would hide them. */
+    public boolean cover(BackupId id, List<DamagedFile> findings) throws IOException {
+        List<DamagedFile> unknown = new ArrayList<>(findings);
+        for (VerificationName name : of(id)) {
+            if (name.outcome() == Outcome.DAMAGED) {
+                read(name).ifPresent(stored -> unknown.removeIf(stored.result()::covers));
+            }
+        }
+        return unknown.isEmpty();
     }
 
     /** Reads a result; empty if it is gone or malformed. */

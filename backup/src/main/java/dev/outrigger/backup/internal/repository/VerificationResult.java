@@ -106,6 +106,19 @@ public record VerificationResult(
         return findings.size() == missing + corrupt;
     }
 
+    /** Tells whether the store has not returned some of the damaged files. */
+    public boolean hasDoubt() {
+        return findings.stream().anyMatch(DamagedFile::isDoubt);
+    }
+
+    /** Tells whether this result says all that a finding does. A result that has no room for more findings does. */
+    boolean covers(DamagedFile found) {
+        return !isComplete()
+                || findings.stream()
+                        .anyMatch(known -> known.file().equals(found.file())
+                                && (!known.isDoubt() || known.reason().equals(found.reason())));
+    }
+
     /** Tells whether all files are undamaged. */
     public boolean isFine() {
         return missing == 0 && corrupt == 0;

@@ -79,6 +79,11 @@ public final class MemberRestore {
     private void runOrFail(Staging key, Step step) throws IOException {
         try {
             step.run();
+        } catch (FileInDoubtException e) {
+            if (!e.isPermanent()) {
+                throw e;
+            }
+            fail(key, e.describe(), e); // The store returns the files of other tables.
         } catch (JobStoppedException | StoreException | MissingKeyException | UnknownTableStateException e) {
             throw e;
         } catch (RejectedRequestException | TableExistsException | BadManifestException | CorruptArchiveException e) {
@@ -118,7 +123,7 @@ public final class MemberRestore {
         requireNoExistingTable(plan, table);
         try (BackupRepository repository = repositories.open(plan.location())) {
             ManifestTable source = source(plan, table, repository);
-            TableMetadata metadata = repository.files().metadata(source);
+            TableMetadata metadata = new RestoreSource(context, repository, plan.backup()).metadata(source);
             List<ManifestShard> missing = missing(plan, table, local, source);
             if (!removeLostShards(plan, table, missing)) {
                 return;
@@ -357,7 +362,7 @@ public final class MemberRestore {
             return cached;
         }
         try (BackupRepository repository = repositories.open(plan.location())) {
-            return repository.files().metadata(source(plan, table, repository));
+            return new RestoreSource(context, repository, plan.backup()).metadata(source(plan, table, repository));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.RestorePlanner.LocalShards;
 import dev.outrigger.backup.spi.RestoreId;
@@ -66,7 +67,7 @@ public final class RehearsalSpace {
     private boolean hasFingerprints(ManifestTable table, BackupRepository repository) throws IOException {
         try {
             return repository.files().metadata(table).fingerprints() > 0;
-        } catch (BadManifestException e) {
+        } catch (BadManifestException | FailedReadException e) {
             return false; // The rehearsal finds and records the damage.
         }
     }

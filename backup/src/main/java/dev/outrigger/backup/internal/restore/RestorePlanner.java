@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.series.Series;
 import dev.outrigger.backup.spi.RestoreId;
@@ -72,12 +73,18 @@ public final class RestorePlanner {
                 .filter(table -> table.state() == TableState.STAGING)
                 .map(table -> manifest.table(table.source()).orElseThrow())
                 .toList();
-        requireFiles(request, staged.stream().flatMap(ManifestTable::files).toList());
-        if (manifest.series().isPresent()) {
-            requirePieces(
-                    request,
-                    manifest.series().get(),
-                    staged.stream().flatMap(table -> table.shards().stream()).toList());
+        try {
+            requireFiles(request, staged.stream().flatMap(ManifestTable::files).toList());
+            if (manifest.series().isPresent()) {
+                requirePieces(
+                        request,
+                        manifest.series().get(),
+                        staged.stream()
+                                .flatMap(table -> table.shards().stream())
+                                .toList());
+            }
+        } catch (FailedReadException e) {
+            throw unreadable(request, staged, e);
         }
         long neededBytes = 0;
         for (PlannedTable table : tables) {
@@ -261,7 +268,22 @@ public final class RestorePlanner {
             repository.files().metadata(table);
         } catch (BadManifestException e) {
             throw damaged(request, table.metadata().orElseThrow(), String.valueOf(e.getMessage()));
+        } catch (FailedReadException e) {
+            throw unreadable(request, List.of(table), e);
         }
+    }
+
+    /** Reports a file of some tables that is in doubt. Throws any other failure. */
+    private RejectedRequestException unreadable(
+            RestoreRequest request, List<ManifestTable> tables, FailedReadException failure) throws IOException {
+        Optional<BackupFile> file = tables.stream()
+                .flatMap(ManifestTable::files)
+                .filter(each -> each.name().equals(failure.file()))
+                .findFirst();
+        if (file.isEmpty() || !repository.isDoubt(failure, request.backup())) {
+            throw failure;
+        }
+        return damaged(request, file.get(), failure.reason());
     }
 
     private RejectedRequestException damaged(RestoreRequest request, BackupFile file, String reason) {

@@ -66,6 +66,8 @@ public final class TableRehearsal {
         context.priority().rehearsalBegins();
         try {
             return shards.isEmpty() || rehearse(table, shards);
+        } catch (FileInDoubtException e) {
+            throw failed(e.describe());
         } catch (JobStoppedException | StoreException | RejectedRequestException e) {
             throw e;
         } catch (BadManifestException | CorruptArchiveException e) {
@@ -84,7 +86,7 @@ public final class TableRehearsal {
     private boolean rehearse(ManifestTable table, List<ManifestShard> shards) throws Exception {
         context.priority().throwIfRestoring();
         repository.files().requireKey(table.recipients());
-        TableMetadata metadata = repository.files().metadata(table);
+        TableMetadata metadata = new RestoreSource(context, repository, source.backup()).metadata(table);
         Set<Integer> ids = shards.stream().map(ManifestShard::id).collect(Collectors.toSet());
         List<ShardDescription> descriptions = metadata.shards().stream()
                 .filter(shard -> ids.contains(shard.id()))

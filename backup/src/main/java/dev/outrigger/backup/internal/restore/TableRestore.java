@@ -1,11 +1,8 @@
 package dev.outrigger.backup.internal.restore;
 
-import dev.outrigger.backup.internal.archive.ArchiveDestination;
-import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.ShardThreads;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ShardDownload;
@@ -13,9 +10,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable.StagedShard;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.FileTree;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -74,12 +69,13 @@ public final class TableRestore {
             throws Exception {
         control.remaining(shards.stream().mapToLong(ManifestShard::rawBytes).sum(), shards.size());
         ShardDownload download = new ShardDownload(repository, context.throttle(), control);
+        RestoreSource backup = new RestoreSource(context, repository, source.backup());
         List<Callable<Boolean>> work = new ArrayList<>();
         for (ManifestShard shard : shards) {
             work.add(() -> {
                 clear(List.of(shard));
                 try {
-                    fetch(download, repository.location(), source, shard, stagingDirectory(shard.id()));
+                    backup.fetch(download, source.name(), shard, stagingDirectory(shard.id()));
                 } catch (Exception e) {
                     clear(shard, e);
                     throw e;
@@ -95,21 +91,6 @@ public final class TableRestore {
     private int threads(int shards) {
         int readers = context.parallelShards();
         return readers > 1 && shards > MANY_FOR_EACH * readers ? readers + 1 : readers;
-    }
-
-    private void fetch(
-            ShardDownload download, Location location, BackupTable source, ManifestShard shard, Path directory)
-            throws IOException, InterruptedException, BadManifestException {
-        try {
-            download.fetch(source.name(), shard, ArchiveDestination.directory(directory));
-        } catch (BadManifestException | CorruptArchiveException e) {
-            context.damageListener().damaged(location, source.backup(), shard.file(), String.valueOf(e.getMessage()));
-            String file =
-                    String.valueOf(e.getMessage()).contains(shard.file().name().value())
-                            ? ""
-                            : shard.file().name() + ": ";
-            throw new CorruptArchiveException("the backup is damaged, so use another one: " + file + e.getMessage(), e);
-        }
     }
 
     /** Removes what an earlier attempt has left of some shards. Links are removed, never followed. */

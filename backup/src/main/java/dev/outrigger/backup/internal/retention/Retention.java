@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
  *     somebody {@linkplain DroppedTables declares} that it was dropped. If all copies of a table are damaged, all of them stay.
  * </ul>
  *
+ * <p>A backup whose damage is not certain is not counted on, and stays wherever it would if it were good.
+ *
  * <p>The backups of a {@linkplain HoldName hold} count by themselves too, and the newest good one of them stays.
  *
  * <p>Order comes from sequence numbers. No clock matters here. Stateless.
@@ -82,6 +84,28 @@ public final class Retention {
                         Map.Entry::getKey, each -> each.getValue().description()));
     }
 
+    /**
+     * Finds the backups with a damaged table of which no newer backup has a good copy.
+     *
+     * @param backups all backups of one writer, in any order
+     * @return one such table of each, for the newest backup first
+     */
+    public static Map<BackupId, TableName> unreplacedDamage(List<WriterBackup> backups) {
+        Map<BackupId, TableName> unreplaced = new LinkedHashMap<>();
+        Set<TableName> good = new HashSet<>();
+        for (WriterBackup backup :
+                backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList()) {
+            for (TableName table : backup.tables()) {
+                if (backup.isGood(table)) {
+                    good.add(table);
+                } else if (backup.hasDamagedResult() && !good.contains(table)) {
+                    unreplaced.putIfAbsent(backup.id(), table);
+                }
+            }
+        }
+        return unreplaced;
+    }
+
     /** Tells what to do if a table is missing on purpose. */
     private static String ifDropped(WriterBackup backup, Set<TableName> newerTables) {
         return backup.tables().stream()
@@ -132,6 +156,10 @@ public final class Retention {
                 .values()) {
             reasons.putAll(copies(held));
             held.stream()
+                    .takeWhile(WriterBackup::isDamaged)
+                    .filter(backup -> backup.damagedTables().isEmpty())
+                    .forEach(backup -> reasons.putIfAbsent(backup.id(), "it may be the last good backup"));
+            held.stream()
                     .filter(backup -> !backup.isDamaged())
                     .findFirst()
                     .ifPresent(backup -> reasons.put(backup.id(), "it is the last good backup"));
@@ -153,6 +181,12 @@ public final class Retention {
                                     + (backup.verification().isEmpty()
                                             ? ", though its series has damage and it is not verified"
                                             : ", since not all its damage is known"));
+                }
+                if (backup.damagedTables().isEmpty() && backup.passed() && !verified.contains(table)) {
+                    reasons.putIfAbsent(
+                            backup.id(),
+                            "it may have the last verified copy of table " + table
+                                    + ", since not all its damage is known");
                 }
                 if (backup.isGood(table) && good.add(table)) {
                     reasons.putIfAbsent(backup.id(), "it has the last good copy of table " + table);

@@ -19,9 +19,10 @@ import java.util.Set;
  * @param sizeBytes the total size of its files, without pieces
  * @param tables that the backup has completely, without those that were dropped on purpose
  * @param verification what the last verification found; empty if the backup was never verified
- * @param damagedTables of which a file is known to be damaged; empty if the backup is damaged, and not all its damage is known
+ * @param damagedTables of which a file is known to be damaged; empty if the backup is damaged, and not all its damage is known or certain
  * @param hold the sequence number of the first {@linkplain HoldName hold} that includes the backup
  * @param suspect whether its series has damage, and no verification has passed it. It may have the damaged piece, and no result that says so
+ * @param passed whether a verification has passed it, whatever was found later
  */
 public record WriterBackup(
         BackupId id,
@@ -32,7 +33,8 @@ public record WriterBackup(
         Optional<Outcome> verification,
         Optional<Set<TableName>> damagedTables,
         Optional<Long> hold,
-        boolean suspect) {
+        boolean suspect,
+        boolean passed) {
 
     public static final Comparator<WriterBackup> NEWEST_FIRST = Comparator.comparingLong(WriterBackup::sequence)
             .thenComparing(WriterBackup::id)
@@ -42,16 +44,22 @@ public record WriterBackup(
     WriterBackup without(Set<TableName> dropped) {
         List<TableName> others =
                 tables.stream().filter(table -> !dropped.contains(table)).toList();
-        return new WriterBackup(id, sequence, rule, sizeBytes, others, verification, damagedTables, hold, suspect);
+        return new WriterBackup(
+                id, sequence, rule, sizeBytes, others, verification, damagedTables, hold, suspect, passed);
     }
 
     WriterBackup withHold(Optional<Long> first) {
-        return new WriterBackup(id, sequence, rule, sizeBytes, tables, verification, damagedTables, first, suspect);
+        return new WriterBackup(
+                id, sequence, rule, sizeBytes, tables, verification, damagedTables, first, suspect, passed);
     }
 
     /** Tells whether retention must not count on the backup. */
     boolean isDamaged() {
-        return suspect || verification.equals(Optional.of(Outcome.DAMAGED));
+        return suspect || hasDamagedResult();
+    }
+
+    boolean hasDamagedResult() {
+        return verification.equals(Optional.of(Outcome.DAMAGED));
     }
 
     /** Returns whether no file of a table is known to be damaged. */

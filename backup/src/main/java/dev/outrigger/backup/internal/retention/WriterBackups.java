@@ -256,8 +256,9 @@ public final class WriterBackups {
         Summary summary = found.get();
         summary.series().ifPresent(series -> seriesBySequence.put(entry.sequence(), series));
         List<VerificationName> own = results.getOrDefault(entry.id(), List.of());
+        boolean passed = own.stream().anyMatch(name -> name.outcome().isFine());
         boolean suspect = summary.series().isPresent()
-                && own.stream().noneMatch(name -> name.outcome().isFine())
+                && !passed
                 && isDamaged(summary.series().get(), entry.id());
         return Optional.of(new WriterBackup(
                 entry.id(),
@@ -268,7 +269,8 @@ public final class WriterBackups {
                 own.stream().max(VerificationName.VALIDITY).map(VerificationName::outcome),
                 suspect ? Optional.empty() : summary.damagedTables(),
                 Optional.empty(),
-                suspect));
+                suspect,
+                passed));
     }
 
     private boolean isDamaged(SeriesId series, BackupId unverified) throws IOException {

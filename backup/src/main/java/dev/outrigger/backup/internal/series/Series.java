@@ -3,17 +3,22 @@ package dev.outrigger.backup.internal.series;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.ApproximateSet;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,11 +52,29 @@ public final class Series {
 
     /** Visits the backups of the series that exist and can be read. */
     public void forEachBackup(StoredManifests manifests, Visitor visitor) throws IOException {
-        for (SeriesFile.Member member : members()) {
+        visit(members().stream().map(SeriesFile.Member::id).toList(), manifests, visitor);
+    }
+
+    /** Does the same if member files may be lost, and so reads all manifests of the series' writer. */
+    public void searchBackups(WriterName writer, Visitor visitor) throws IOException {
+        Set<BackupId> ids = new LinkedHashSet<>();
+        repository.index().entries(writer).forEach(entry -> ids.add(entry.id()));
+        try {
+            members().forEach(member -> ids.add(member.id()));
+        } catch (StoreException e) {
+            if (!e.mayConcernOneObject()) { // Otherwise the directory of pieces may be what cannot be read.
+                throw e;
+            }
+        }
+        visit(ids, repository.manifests(), visitor);
+    }
+
+    private void visit(Collection<BackupId> ids, StoredManifests manifests, Visitor visitor) throws IOException {
+        for (BackupId member : ids) {
             Optional<Manifest> backup;
             try {
                 backup = manifests
-                        .readOrMalformed(member.id())
+                        .readOrMalformed(member)
                         .filter(found ->
                                 found.status().isBackup() && found.series().equals(Optional.of(id)));
             } catch (BadManifestException e) {

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.internal.names.RuleName;
@@ -40,6 +41,7 @@ public final class SeriesChoice {
     private final BackupId id;
     private final Consumer<String> warnings;
     private final JobControl control;
+    private Optional<SeriesId> withLostFile = Optional.empty();
 
     /** @param warnings receives what keeps each backup from sharing pieces */
     public SeriesChoice(
@@ -79,6 +81,11 @@ public final class SeriesChoice {
         return continueUnless(series.get(), reason.isPresent() ? reason : whyUnsafe(series.get()));
     }
 
+    /** Returns the series that was not continued since it lacks a member file. Its pieces may be gone too. */
+    public Optional<SeriesId> withLostFile() {
+        return withLostFile;
+    }
+
     private SeriesId continueUnless(SeriesId series, Optional<String> reason) {
         if (reason.isPresent()) {
             return begin("series " + series + " " + reason.get());
@@ -112,6 +119,9 @@ public final class SeriesChoice {
     /** Tells why a series takes no further member. */
     private Optional<String> whyEnded(SeriesId series, Manifest newest, int length) throws IOException {
         Set<SeriesFile.Member> members = new Series(repository, series).members();
+        if (!members.contains(new SeriesFile.Member(series, newest.id()))) {
+            withLostFile = Optional.of(series);
+        }
         if (members.size() >= length) {
             return Optional.of("is complete");
         }
@@ -135,6 +145,24 @@ public final class SeriesChoice {
                     "a lifecycle rule deletes objects at this location by their age, so backups share no pieces."
                             + " Let the rule expire only noncurrent versions, and the retention policy delete backups");
             return Optional.of("expires by a lifecycle rule");
+        }
+        return whyPinned(series, members);
+    }
+
+    /** No piece of a series is removed while a member is unfinished, so each further member would stay too. */
+    private Optional<String> whyPinned(SeriesId series, Set<SeriesFile.Member> members) throws IOException {
+        for (SeriesFile.Member member : members) {
+            if (repository.stat(new BackupNames(member.id()).manifest()).isEmpty()) {
+                // The own lock file tells the time of the store.
+                Optional<Instant> now = repository.modifiedAt(new RepositoryFile.LockName(id));
+                if (now.isPresent()
+                        && new IdleWriter(repository, member.id())
+                                .since(Optional.of(series), now.get())
+                                .isPresent()) {
+                    return Optional.of(
+                            "has the unfinished backup " + member.id().clientId() + ", which nobody continues");
+                }
+            }
         }
         return Optional.empty();
     }

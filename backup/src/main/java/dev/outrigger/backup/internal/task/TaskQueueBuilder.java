@@ -16,6 +16,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Configures a {@link TaskQueue}. Each method checks its arguments at once. The store is read by {@link #build()}, and threads start with
@@ -75,12 +77,16 @@ public final class TaskQueueBuilder {
     }
 
     /**
-     * Selects a few ended tasks that stay beyond the history limit. Default: none.
+     * Selects a few ended tasks that stay beyond the history limit, in addition to those of earlier calls. Default: none.
      *
      * @param selection receives all tasks, the newest first; must not call the queue
      */
     public TaskQueueBuilder keep(Function<Collection<Task>, Set<TaskId>> selection) {
-        this.kept = requireNonNull(selection, "selection");
+        requireNonNull(selection, "selection");
+        Function<Collection<Task>, Set<TaskId>> earlier = kept;
+        this.kept = tasks -> Stream.of(earlier, selection)
+                .flatMap(each -> each.apply(tasks).stream())
+                .collect(Collectors.toSet());
         return this;
     }
 

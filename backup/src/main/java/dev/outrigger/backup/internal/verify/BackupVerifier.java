@@ -15,9 +15,6 @@ import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoreFullException;
-import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
@@ -39,11 +36,6 @@ import java.util.Optional;
  * backup remains damaged. Used by one thread.
  */
 public final class BackupVerifier {
-
-    private static final Log LOG = Log.of("outrigger.backup");
-
-    /** The number of damaged files of one backup that are logged. The stored result has more. */
-    private static final int MAX_LOGGED = 10;
 
     private final BackupContext context;
     private final JobControl control;
@@ -98,60 +90,38 @@ public final class BackupVerifier {
                     + " has the right hashes, but stays damaged until a node with its key has verified it");
             return new Verified(standing.values().iterator().next(), false, true, List.of());
         }
+        ResultWriter writer = new ResultWriter(context, repository, control);
         if (!result.isFine()) {
-            logDamage(result);
+            writer.logDamage(result);
         }
+        List<VerificationResult> others = share(result, writer);
+        writer.store(
+                result,
+                result.outcome(),
+                earlier.stream()
+                        .filter(name -> !standing.containsKey(name) && isReplaced(name.outcome(), result))
+                        .toList());
         boolean knownBefore = earlier.stream().anyMatch(name -> !name.outcome().isFine());
-        List<VerificationName> replaceable =
-                earlier.stream().filter(name -> !standing.containsKey(name)).toList();
-        Shared shared = share(
-                result, Optional.of(new TransferControl(context.throttle(), bytes -> {}, control::throwIfStopped)));
-        boolean stored = store(result, result.outcome(), replaceable) && shared.stored();
-        return new Verified(result, !result.isFine() && !knownBefore, stored, shared.results());
+        return new Verified(result, !result.isFine() && !knownBefore, writer.storedAll(), others);
     }
 
-    /** The results of the other backups that a damage affects, and whether the location has taken the mark and all of them. */
-    private record Shared(List<VerificationResult> results, boolean stored) {}
+    private List<VerificationResult> share(VerificationResult result, ResultWriter writer) throws IOException {
+        Optional<Manifest> backup = result.outcome() == Outcome.DAMAGED ? readable(result.id()) : Optional.empty();
+        if (backup.isEmpty()) {
+            return List.of();
+        }
+        TransferControl reading = new TransferControl(context.throttle(), bytes -> {}, control::throwIfStopped);
+        return writer.share(backup.get(), result, Optional.of(reading)).stream()
+                .filter(other -> !other.id().equals(result.id()))
+                .toList();
+    }
 
-    /**
-     * Stores the damage of an incremental backup for the others that it affects, and returns their results.
-     *
-     * @param reading as for {@link SharedDamage}
-     * @throws IOException if the store fails for the moment. The own result must not be stored then, or nobody would try again
-     */
-    private Shared share(VerificationResult result, Optional<TransferControl> reading) throws IOException {
-        List<VerificationResult> others = List.of();
-        boolean stored = true;
+    private Optional<Manifest> readable(BackupId id) throws IOException {
         try {
-            Optional<Manifest> backup =
-                    result.outcome() == Outcome.DAMAGED ? repository.manifests().read(result.id()) : Optional.empty();
-            if (backup.isPresent()) {
-                others = new SharedDamage(repository, reading).mark(backup.get(), result.findings());
-            }
+            return repository.manifests().backup(id);
         } catch (BadManifestException e) {
-            // Each node sees for itself that the manifest is corrupt.
-        } catch (StoreException e) {
-            reportRefusal(result, e);
-            stored = false;
+            return Optional.empty(); // Each node sees for itself that the manifest is corrupt.
         }
-        for (VerificationResult other : others) {
-            logDamage(other);
-            try {
-                add(other, Outcome.DAMAGED);
-            } catch (StoreException e) {
-                reportRefusal(other, e);
-                stored = false;
-            }
-        }
-        return new Shared(others, stored);
-    }
-
-    /** Throws a failure that may pass. */
-    private void reportRefusal(VerificationResult result, StoreException e) throws StoreException {
-        if (!e.isPermanent() && !(e instanceof StoreFullException)) {
-            throw e;
-        }
-        reportNotStored(result, e);
     }
 
     /**
@@ -162,35 +132,46 @@ public final class BackupVerifier {
      */
     public boolean recordRestore(Manifest backup, List<VerificationName> earlier) throws IOException {
         int files = (int) backup.files().count();
-        return store(
+        ResultWriter writer = new ResultWriter(context, repository, control);
+        writer.store(
                 VerificationResult.of(backup.id(), backup.token(), files, List.of()),
                 Outcome.VERIFIED_BY_RESTORE,
                 earlier);
+        return writer.storedAll();
     }
 
     /**
-     * Logs and stores that a file of a backup is missing or corrupt, as a restore has found.
+     * Logs and stores that a file of a backup is missing, corrupt or in doubt, as a restore has found. Stores nothing twice.
      *
-     * @return the stored results, which have only this damage: also those of other backups with the same piece; none if the backup does not exist any more
+     * @return the new results of other backups of its series, and its own last; none if the backup does not exist any more
      * @throws IOException if the store fails
      */
     public List<VerificationResult> recordDamage(BackupId id, ObjectName file, String reason) throws IOException {
-        try {
-            Optional<Manifest> manifest = repository.manifests().backup(id);
-            if (manifest.isEmpty()) {
-                return List.of();
-            }
-            List<DamagedFile> found = List.of(verification.damagedFile(file, reason));
-            VerificationResult result = VerificationResult.of(id, manifest.get().token(), found.size(), found);
-            logDamage(result);
-            List<VerificationResult> results =
-                    new ArrayList<>(share(result, Optional.empty()).results());
-            store(result, result.outcome(), List.of());
-            results.add(result);
-            return results;
-        } catch (BadManifestException e) {
-            return List.of(); // Each node sees for itself that the manifest is corrupt.
+        Optional<Manifest> backup = readable(id);
+        if (backup.isEmpty()) {
+            return List.of();
         }
+        String token = backup.get().token();
+        List<DamagedFile> found = new ArrayList<>(List.of(verification.damagedFile(file, reason)));
+        ResultWriter writer = new ResultWriter(context, repository, control);
+        List<VerificationResult> results = new ArrayList<>();
+        for (VerificationResult affected :
+                writer.share(backup.get(), VerificationResult.of(id, token, 1, found), Optional.empty())) {
+            if (affected.id().equals(id)) {
+                affected.findings().stream()
+                        .filter(other -> !other.file().equals(file))
+                        .forEach(found::add);
+            } else {
+                results.add(affected);
+            }
+        }
+        VerificationResult own = VerificationResult.of(id, token, found.size(), found);
+        if (!repository.verifications().cover(id, found)) {
+            writer.logDamage(own);
+            writer.store(own, Outcome.DAMAGED, List.of());
+        }
+        results.add(own);
+        return results;
     }
 
     /**
@@ -218,53 +199,6 @@ public final class BackupVerifier {
         }
     }
 
-    private void logDamage(VerificationResult result) {
-        String damage = result.missing() + " files missing, " + result.corrupt() + " corrupt";
-        control.log("backup " + result.id() + " is damaged: " + damage);
-        LOG.warn("Backup {} is damaged: {}", result.id(), damage);
-        result.findings().stream()
-                .limit(MAX_LOGGED)
-                .forEach(finding -> LOG.warn(
-                        "Backup {}: file {} is {}: {}",
-                        result.id(),
-                        finding.file(),
-                        finding.state().label(),
-                        finding.reason()));
-    }
-
-    private boolean store(VerificationResult result, Outcome outcome, List<VerificationName> earlier)
-            throws IOException {
-        try {
-            add(result, outcome);
-            repository
-                    .records()
-                    .remove(earlier.stream()
-                            .filter(name -> isReplaced(name.outcome(), outcome))
-                            .toList());
-            return true;
-        } catch (InterruptedIOException e) {
-            throw e;
-        } catch (IOException e) {
-            reportNotStored(result, e);
-            return false;
-        }
-    }
-
-    private void add(VerificationResult result, Outcome outcome) throws IOException {
-        Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-        repository
-                .verifications()
-                .add(new VerificationRecord(now, context.nodeId(), result), outcome, context.random());
-    }
-
-    private void reportNotStored(VerificationResult result, IOException e) {
-        control.log("the result for backup " + result.id() + " could not be stored: " + Repositories.describe(e));
-        LOG.warn(
-                "The result of the verification of backup {} could not be stored; other nodes do not know it",
-                result.id(),
-                e);
-    }
-
     /** Such damage may be in a file that has the right hash. So only a node with a key can tell that it is gone. */
     private Map<VerificationName, VerificationResult> damageFoundWithKey(List<VerificationName> results)
             throws IOException {
@@ -275,21 +209,24 @@ public final class BackupVerifier {
                         .verifications()
                         .read(name)
                         .map(VerificationRecord::result)
-                        .filter(VerificationResult::decrypted)
+                        .filter(result -> result.decrypted()
+                                && !result.findings().stream().allMatch(DamagedFile::isDoubt))
                         .ifPresent(result -> damage.put(name, result));
             }
         }
         return damage;
     }
 
-    private static boolean isReplaced(Outcome earlier, Outcome latest) {
-        return switch (latest) {
+    private static boolean isReplaced(Outcome earlier, VerificationResult latest) {
+        return switch (latest.outcome()) {
             // A node that cannot read the manifest has read no other file.
             case UNREADABLE -> earlier == Outcome.UNREADABLE;
             case VERIFIED_STORED -> earlier != Outcome.VERIFIED && earlier != Outcome.VERIFIED_BY_RESTORE;
             // To read a backup proves less than to restore it.
             case VERIFIED -> earlier != Outcome.VERIFIED_BY_RESTORE;
-            case VERIFIED_BY_RESTORE, DAMAGED -> true;
+            case VERIFIED_BY_RESTORE -> true;
+            // A backup in doubt may still be the last verified copy, which retention must keep.
+            case DAMAGED -> !latest.hasDoubt() || !earlier.isFine();
         };
     }
 }

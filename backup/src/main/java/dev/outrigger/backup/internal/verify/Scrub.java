@@ -27,9 +27,6 @@ import java.util.function.Consumer;
 /** Verifies all backups at a location, one after the other. Used by one thread, once. */
 public final class Scrub {
 
-    /** After this many failures in a row, the store counts as failed. */
-    private static final int MAX_CONSECUTIVE_FAILURES = 3;
-
     private final BackupRepository repository;
     private final Consumer<BackupVerifier.Verified> listener;
     private final JobControl control;
@@ -38,7 +35,6 @@ public final class Scrub {
     private final List<BackupVerifier.Verified> results = new ArrayList<>();
     private final List<BackupId> archived = new ArrayList<>();
     private final List<IOException> failures = new ArrayList<>();
-    private int consecutiveFailures;
 
     /**
      * @param listener called after each backup, also if the scrub fails later
@@ -96,7 +92,7 @@ public final class Scrub {
      * backup has its turn all the same.
      *
      * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
-     * @throws IOException if the store fails. If it fails for one backup only, the other backups are verified first
+     * @throws IOException if the store fails. As long as it answers a listing, the other backups are verified first
      */
     public Result run() throws IOException {
         List<BackupId> ids = new ArrayList<>();
@@ -123,7 +119,7 @@ public final class Scrub {
             BackupVerifier.Verified verified = verifier.verify(id);
             results.add(verified);
             listener.accept(verified);
-            consecutiveFailures = 0;
+
         } catch (RejectedRequestException e) {
             control.log("backup " + id + " is none any more"); // A tombstone, or deleted since the scrub started.
         } catch (InterruptedIOException e) {
@@ -136,11 +132,19 @@ public final class Scrub {
             }
             failures.add(e);
             control.log("backup " + id + " could not be read: " + Repositories.describe(e));
-            // Backups that the store refuses to return are never verified, so they come first in each scrub.
-            boolean refused = e instanceof StoreException failure && failure.isPermanent();
-            if (!refused && ++consecutiveFailures == MAX_CONSECUTIVE_FAILURES) {
+            // Backups share pieces, so any number of them may fail in a row while the store works.
+            if (!storeAnswers()) {
                 throwFirst();
             }
+        }
+    }
+
+    private boolean storeAnswers() throws IOException {
+        try {
+            repository.tryListing();
+            return true;
+        } catch (StoreException e) {
+            return false;
         }
     }
 

@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ShardPieces;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
@@ -25,7 +26,9 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
@@ -65,7 +68,7 @@ public final class Verification {
     }
 
     /**
-     * Verifies one backup.
+     * Verifies one backup. A file {@linkplain BackupRepository#isDoubt in doubt} counts as damaged.
      *
      * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, or is deleted meanwhile
      * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
@@ -74,7 +77,7 @@ public final class Verification {
     public VerificationResult run(BackupId id) throws IOException, RejectedRequestException {
         try {
             Manifest manifest = manifests.backup(id).orElseThrow(() -> RejectedRequestException.noBackup(id));
-            List<DamagedFile> damaged = read(manifest, BackupPart.of(manifest), PartReceiver.NONE);
+            List<DamagedFile> damaged = read(manifest, BackupPart.of(manifest), PartReceiver.NONE, true);
             VerificationResult result = VerificationResult.of(
                     id, manifest.token(), (int) manifest.files().count(), damaged);
             return files.canRead(manifest.recipients()) ? result : result.ofStoredBytes();
@@ -96,7 +99,7 @@ public final class Verification {
             } catch (BadManifestException e) {
                 // The verification reports it.
             } catch (StoreException e) {
-                if (!e.isPermanent()) { // A refusal may concern only this backup, whose verification reports it.
+                if (!e.isPermanent() && !e.mayConcernOneObject()) { // Otherwise the verification reports it.
                     throw e;
                 }
             }
@@ -125,16 +128,34 @@ public final class Verification {
      */
     public List<DamagedFile> read(Manifest manifest, List<BackupPart> parts, PartReceiver receiver)
             throws IOException, RejectedRequestException, BadManifestException {
+        return read(manifest, parts, receiver, false);
+    }
+
+    private List<DamagedFile> read(
+            Manifest manifest, List<BackupPart> parts, PartReceiver receiver, boolean doubtIsDamage)
+            throws IOException, RejectedRequestException, BadManifestException {
         List<ManifestShard> shards =
                 parts.stream().flatMap(part -> part.shard().stream()).toList();
         control.phase(
                 "verifying " + manifest.id(),
                 shards.stream().mapToLong(ManifestShard::rawBytes).sum(),
                 shards.size());
-        List<Optional<StoredObject>> stored =
-                repository.statReadable(parts.stream().map(BackupPart::file).toList(), parallelShards);
+        Map<ObjectName, Optional<StoredObject>> stored = lookUp(parts);
         List<Callable<Optional<DamagedFile>>> work = new ArrayList<>();
-        IntStream.range(0, parts.size()).forEach(i -> work.add(() -> verify(parts.get(i), stored.get(i), receiver)));
+        for (BackupPart part : parts) {
+            work.add(() -> {
+                try {
+                    return verify(part, stored, receiver);
+                } catch (FailedReadException e) {
+                    if (!doubtIsDamage || !repository.isDoubt(e, manifest.id())) {
+                        throw e;
+                    }
+                    part.shard().ifPresent(shard -> control.shardDone());
+                    return Optional.of(DamagedFile.corrupt(part.file().name(), e.reason())
+                            .withShardName(part.shard().flatMap(ManifestShard::name)));
+                }
+            });
+        }
         List<DamagedFile> damaged = new ShardThreads("verify", parallelShards)
                 .runIo(work).stream().flatMap(Optional::stream).toList();
         if (!damaged.isEmpty() && !manifests.backup(manifest.id()).equals(Optional.of(manifest))) {
@@ -144,11 +165,28 @@ public final class Verification {
         return damaged;
     }
 
-    private Optional<DamagedFile> verify(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
+    /** Asks for all files at once, so that a failure names all that are archived. If the store fails for a file, each part asks for itself. */
+    private Map<ObjectName, Optional<StoredObject>> lookUp(List<BackupPart> parts) throws IOException {
+        List<BackupFile> all = parts.stream().map(BackupPart::file).toList();
+        try {
+            List<Optional<StoredObject>> stored = repository.statReadable(all, parallelShards);
+            Map<ObjectName, Optional<StoredObject>> byName = new HashMap<>();
+            IntStream.range(0, all.size()).forEach(i -> byName.put(all.get(i).name(), stored.get(i)));
+            return byName;
+        } catch (FailedReadException e) {
+            return Map.of();
+        }
+    }
+
+    private Optional<DamagedFile> verify(
+            BackupPart part, Map<ObjectName, Optional<StoredObject>> stored, PartReceiver receiver)
             throws IOException, InterruptedException {
         control.throwIfStopped();
         Optional<DamagedFile> damage;
         try {
+            Optional<StoredObject> found = stored.containsKey(part.file().name())
+                    ? stored.get(part.file().name())
+                    : repository.statReadable(List.of(part.file()), 1).get(0);
             damage = findDamage(part, found, receiver)
                     .map(damaged -> damaged.withShardName(part.shard().flatMap(ManifestShard::name)));
         } catch (StoreException e) {
@@ -239,6 +277,8 @@ public final class Verification {
     /** Returns a file that is missing or corrupt. */
     DamagedFile damagedFile(ObjectName file, String reason) throws IOException {
 
-        return repository.stat(file).isEmpty() ? DamagedFile.missing(file) : DamagedFile.of(file, reason);
+        return !FailedReadException.isReason(reason) && repository.stat(file).isEmpty()
+                ? DamagedFile.missing(file)
+                : DamagedFile.of(file, reason);
     }
 }

@@ -8,6 +8,7 @@ import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
+import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoreFullException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -107,8 +108,9 @@ public final class DiskErrors {
         return obstacle(e, access, directory)
                 .map(expected ->
                         new StoreException(Kind.REFUSED, failure + " (expected: " + expected + ")", location, e))
-                .orElseGet(
-                        () -> new StoreException(Kind.WAIT, failure + " (expected: a disk that works)", location, e));
+                .orElseGet(() -> StoreException.isTimeout(e)
+                        ? new StoreException(Kind.WAIT, failure + " (expected: a disk that answers)", location, e)
+                        : new StoreFaultException(failure + " (expected: a disk that works)", location, e));
     }
 
     /** Returns what somebody must change, if the failure cannot pass by itself. */
@@ -135,15 +137,11 @@ public final class DiskErrors {
         return existing;
     }
 
-    /** Returns the words of the system without a path. An exception of the plain type has nothing else. */
     private static String textOf(IOException e) {
         if (e instanceof AccessDeniedException denied) {
             return "permission denied" + placeOf(denied.getFile());
         }
-        String text = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
-        return text != null && (e instanceof FileSystemException || e.getClass() == IOException.class)
-                ? text
-                : e.getClass().getSimpleName();
+        return StoreException.textOf(e);
     }
 
     /** Names a file, unless it is a temporary one: then its directory lacks the permission. */

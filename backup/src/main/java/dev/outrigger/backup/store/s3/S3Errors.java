@@ -4,6 +4,7 @@ import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
+import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoreFullException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -27,6 +28,7 @@ final class S3Errors {
     private static final int NOT_ALLOWED = 405;
     private static final int CONFLICT = 409;
     private static final int PRECONDITION_FAILED = 412;
+    private static final int INTERNAL_ERROR = 500;
     private static final int NOT_IMPLEMENTED = 501;
     private static final int INSUFFICIENT_STORAGE = 507;
 
@@ -144,7 +146,16 @@ final class S3Errors {
         if (status(e) == INSUFFICIENT_STORAGE || STORAGE_FULL.contains(code(e))) {
             return new StoreFullException(S3Reasons.answer(e, operation), location, e);
         }
-        return new StoreException(kind(e), S3Reasons.of(e, operation), location, e);
+        return isFault(e)
+                ? new StoreFaultException(S3Reasons.of(e, operation), location, e)
+                : new StoreException(kind(e), S3Reasons.of(e, operation), location, e);
+    }
+
+    /** The other statuses of servers and their proxies mean too many requests, a timeout or an outage. */
+    private static boolean isFault(SdkException e) {
+        return status(e) == INTERNAL_ERROR
+                && !((AwsServiceException) e).isThrottlingException()
+                && !code(e).contains("Timeout");
     }
 
     private static Kind kind(SdkException e) {

@@ -69,7 +69,8 @@ class RetentionTest {
                             .filter(last -> words.get((int) last - 1).endsWith(";"))
                             .boxed()
                             .findFirst(),
-                    false));
+                    false,
+                    word.contains("+")));
         }
         return backups;
     }
@@ -112,6 +113,9 @@ class RetentionTest {
                 "1    | ab ab!* ab       | 1 2       | until there is a newer one",
                 "1    | ab+ ab ab        | 2         | the newest verified copy stays",
                 "1    | ab+ ab+ ab ab    | 1 3       | but no older one",
+                "1    | ab+!* ab ab      | 2         | also while it is in doubt",
+                "1    | ab+!* ab+ ab     | 1         | until a newer one is verified",
+                "1    | a a!* ab!b; ab   | ''        | the last good one of a hold stays while it is in doubt",
                 "1    | ab+ a+ ab        | ''        | of each table",
                 "1    | ab ab+?          | ''        | enough newer ones of the rule are necessary",
                 "1    | ab+ ab ab+? ab   | 1 2       | a copy without a rule is a copy",

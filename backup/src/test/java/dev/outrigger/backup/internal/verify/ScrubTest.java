@@ -120,11 +120,28 @@ class ScrubTest {
 
     @Test
     void aFailedStoreEndsTheScrub() throws Exception {
-        MemoryStore failing = failingFor("-cluster-metadata.json");
-        assertThatThrownBy(() -> scrub(failing, control).run())
-                .isInstanceOfSatisfying(
-                        IOException.class, e -> assertThat(e.getSuppressed()).hasSize(2));
-        assertThat(control.messages()).doesNotContain("backup b4 could not be read");
+        MemoryStore failing = location.store.newClient();
+        failing.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) throws IOException {
+                if (!verified.isEmpty()) {
+                    throw new StoreException(StoreException.Kind.WAIT, "no answer");
+                }
+            }
+        });
+
+        assertThatThrownBy(scrub(failing, control)::run).isInstanceOf(StoreException.class);
+
+        assertThat(control.messages())
+                .filteredOn(line -> line.contains("could not be read"))
+                .hasSize(1);
+    }
+
+    @Test
+    void anyNumberOfBackupsThatFailInARowKeepNoOtherFromItsVerification() {
+        assertThatThrownBy(scrub(failingFor("-b[123].tar"), control)::run).isInstanceOf(IOException.class);
+
+        assertThat(verified).extracting(backup -> backup.result().id().value()).containsExactly("b4");
     }
 
     @Test
@@ -144,12 +161,12 @@ class ScrubTest {
                 .toList();
     }
 
-    private MemoryStore failingFor(String ending) {
+    private MemoryStore failingFor(String pattern) {
         MemoryStore failing = location.store.newClient();
         failing.setHook(new MemoryStore.Hook() {
             @Override
             public void before(MemoryStore.Operation operation, String name) throws IOException {
-                if (operation == MemoryStore.Operation.READ && name.contains(ending)) {
+                if (operation == MemoryStore.Operation.READ && name.matches(".*" + pattern + ".*")) {
                     throw new IOException("no answer");
                 }
             }

@@ -57,7 +57,7 @@ class ArchitectureTest {
                 "backup.[directory|location|peer|spi|store]..",
                 "backup.internal.[archive|context|disk|encryption|host|manifest|names|pieces|repository|state].."),
         BACKUP_FEATURES,
-        BACKUP_SERVICE("backup", "backup.internal.[cluster|http|jobs|metrics|node|schedule|task].."),
+        BACKUP_SERVICE("backup", "backup.internal.[cluster|http|jobs|metrics|node|schedule|task|upkeep].."),
         TOOL("backup.tool.."),
         EXAMPLES("example..");
 

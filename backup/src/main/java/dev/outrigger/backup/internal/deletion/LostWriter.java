@@ -1,0 +1,52 @@
+package dev.outrigger.backup.internal.deletion;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.manifest.LockRecord;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredLock;
+import dev.outrigger.backup.internal.series.IdleWriter;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The writer of an unfinished backup that is probably gone. Only an operator can be certain, and abort the backup.
+ *
+ * @param evidence why it seems to be gone, for people
+ * @param remedy has the request that aborts the backup
+ */
+public record LostWriter(String evidence, String remedy) {
+
+    /**
+     * Looks at the lock of a backup without a manifest.
+     *
+     * @param jobs tells the state of a job of this node
+     * @return empty if the writer is at work, or is a job of this node
+     */
+    public static Optional<LostWriter> find(
+            BackupContext context, BackupRepository repository, Function<String, WriterState> jobs, StoredLock lock)
+            throws IOException {
+        String abort = "send DELETE /backups/" + lock.id().clientId() + "?unfinished=true&location="
+                + repository
+                        .location()
+                        .toString()
+                        .replace("%", "%25")
+                        .replace("+", "%2B")
+                        .replace("&", "%26");
+        Optional<LockRecord> owner = lock.lock();
+        if (owner.isPresent() && owner.get().nodeId().equals(context.nodeId())) {
+            String job = owner.get().jobId();
+            return jobs.apply(job) == WriterState.UNKNOWN
+                    ? Optional.of(new LostWriter(
+                            "this node has no job " + job,
+                            "Unless another process with the node id " + context.nodeId() + " is writing it, " + abort))
+                    : Optional.empty();
+        }
+        return new IdleWriter(repository, lock.id())
+                .since(owner.flatMap(LockRecord::series), context.clock().instant())
+                .map(written -> new LostWriter(
+                        owner.map(known -> "node " + known.nodeId()).orElse("an unknown node")
+                                + " is writing it, but has recorded no progress since " + written,
+                        "If that node is gone, " + abort));
+    }
+}

@@ -1,0 +1,64 @@
+package dev.outrigger.backup.internal.restore;
+
+import dev.outrigger.backup.internal.archive.ArchiveDestination;
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.TableMetadata;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ShardDownload;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Reads the backup of a restore or rehearsal, and reports each file that is damaged or in doubt. Safe for use by many threads. */
+record RestoreSource(RestoreContext context, BackupRepository repository, BackupId backup) {
+
+    /** Reads the metadata of a table. */
+    TableMetadata metadata(ManifestTable table) throws IOException, BadManifestException {
+        try {
+            return repository.files().metadata(table);
+        } catch (BadManifestException e) {
+            table.metadata().ifPresent(file -> report(file, String.valueOf(e.getMessage())));
+            throw e;
+        } catch (FailedReadException e) {
+            throw unread(table.metadata().orElseThrow(), e);
+        }
+    }
+
+    /** Downloads a shard to a directory. */
+    void fetch(ShardDownload download, TableName table, ManifestShard shard, Path directory)
+            throws IOException, InterruptedException {
+        try {
+            download.fetch(table, shard, ArchiveDestination.directory(directory));
+        } catch (BadManifestException | CorruptArchiveException e) {
+            String reason = String.valueOf(e.getMessage());
+            report(shard.file(), reason);
+            String file = reason.contains(shard.file().name().value())
+                    ? ""
+                    : shard.file().name() + ": ";
+            throw new CorruptArchiveException("the backup is damaged, so use another one: " + file + reason, e);
+        } catch (FailedReadException e) {
+            throw unread(shard.file(), e);
+        }
+    }
+
+    /** Reports a file if it is in doubt, and returns what to throw. */
+    private StoreException unread(BackupFile file, FailedReadException failure) throws IOException {
+        if (!repository.isDoubt(failure, backup)) {
+            return failure;
+        }
+        report(file, failure.reason());
+        return new FileInDoubtException(failure);
+    }
+
+    private void report(BackupFile file, String reason) {
+        context.damageListener().damaged(repository.location(), backup, file, reason);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.outrigger.backup.internal.upkeep;
+
+import dev.outrigger.backup.internal.jobs.GcTask;
+import dev.outrigger.backup.internal.jobs.MaintenanceRequest;
+import dev.outrigger.backup.internal.jobs.RehearsalTask;
+import dev.outrigger.backup.internal.jobs.VerifyTask;
+import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A job of the upkeep that recurs at one location. Tells from the records of jobs whether it keeps failing, so a restart changes nothing.
+ *
+ * @param name for people
+ * @param failures how many in a row are a stoppage
+ * @param interval between two runs, if they are scheduled
+ */
+record RecurringJob(String type, String name, Location location, int failures, Optional<Duration> interval) {
+
+    /** Jobs that have waited in vain count only after so long. The store may come back, and the check of locations reports it meanwhile. */
+    private static final Duration MAX_OUTAGE = Duration.ofHours(6);
+
+    /** After one failure of a verification or a rehearsal, the next run often has another backup, or more space. */
+    private static final int SCHEDULED_FAILURES = 2;
+
+    static List<RecurringJob> of(BackupPolicies policies) {
+        List<RecurringJob> all = new ArrayList<>();
+        for (BackupPolicy policy : policies.policies()) {
+            Location at = Location.parse(policy.location());
+            if (policies.retention(at).isPresent()) {
+                all.add(new RecurringJob(GcTask.TYPE, "retention", at, 1, policy.backupInterval()));
+            }
+            if (policy.verifyEvery().isPresent()) {
+                all.add(new RecurringJob(
+                        VerifyTask.TYPE_OF_ALL,
+                        "the scheduled verification",
+                        at,
+                        SCHEDULED_FAILURES,
+                        policy.verifyEvery()));
+            }
+            if (policy.proveEvery().isPresent()) {
+                all.add(new RecurringJob(
+                        RehearsalTask.TYPE, "the scheduled rehearsal", at, SCHEDULED_FAILURES, policy.proveEvery()));
+            }
+        }
+        return all;
+    }
+
+    Optional<Stoppage> stoppage(Collection<Task> newestFirst, Instant now) {
+        List<Task> failed = failedInARow(newestFirst);
+        if (failed.isEmpty() || isRunElsewhere(failed.get(0), newestFirst, now)) {
+            return Optional.empty();
+        }
+        Task newest = failed.get(0);
+        Instant since = endOf(failed.get(failed.size() - 1));
+        boolean lasts = Duration.between(since, endOf(newest)).compareTo(MAX_OUTAGE) >= 0;
+        if (!lasts && failed.stream().filter(job -> !hasWaitedInVain(job)).count() < failures) {
+            return Optional.empty();
+        }
+        return Optional.of(new Stoppage(
+                name + " at " + location + " has failed each time since " + since.truncatedTo(ChronoUnit.SECONDS) + ": "
+                        + newest.lastError().orElse("the log has the reason"),
+                "Repair the cause. Then send POST /jobs/" + newest.id() + "/retry, or wait for the next run"));
+    }
+
+    /** Returns the jobs whose records must stay: a weekly job would leave the history between two runs. */
+    Stream<TaskId> jobsToKeep(Collection<Task> newestFirst) {
+        List<Task> failed = failedInARow(newestFirst);
+        return IntStream.range(0, failed.size())
+                .filter(i -> i < failures || i == failed.size() - 1)
+                .mapToObj(i -> failed.get(i).id());
+    }
+
+    private List<Task> failedInARow(Collection<Task> newestFirst) {
+        return runs(newestFirst)
+                .takeWhile(job -> job.state() != TaskState.COMPLETED)
+                .filter(job -> job.state() == TaskState.FAILED)
+                .toList();
+    }
+
+    private Stream<Task> runs(Collection<Task> newestFirst) {
+        return newestFirst.stream().filter(job -> job.type().equals(type) && isRun(job));
+    }
+
+    /** A rehearsal that an operator has requested counts only if it shows that rehearsals work again. */
+    private boolean isRun(Task job) {
+        MaintenanceRequest request = MaintenanceRequest.decode(job.payload());
+        return request.location().equals(location)
+                && !request.dryRun()
+                && ((request.backup().isEmpty() && request.selection().isEmpty())
+                        || (type.equals(RehearsalTask.TYPE) && job.state() == TaskState.COMPLETED));
+    }
+
+    /** Any member of a cluster may get the next run. If this one has had none for two intervals, the others know better. */
+    private boolean isRunElsewhere(Task failed, Collection<Task> newestFirst, Instant now) {
+        return interval.filter(each -> Duration.between(endOf(failed), now)
+                                        .dividedBy(2)
+                                        .compareTo(each)
+                                > 0)
+                        .isPresent()
+                && runs(newestFirst).findFirst().equals(Optional.of(failed));
+    }
+
+    private static boolean hasWaitedInVain(Task job) {
+        return job.waits() > 0
+                || job.lastError().filter(StoreException::describesWait).isPresent();
+    }
+
+    private static Instant endOf(Task job) {
+        return job.finishedAt().orElseThrow();
+    }
+}

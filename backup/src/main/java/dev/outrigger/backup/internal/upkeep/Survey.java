@@ -1,0 +1,114 @@
+package dev.outrigger.backup.internal.upkeep;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.deletion.LostWriter;
+import dev.outrigger.backup.internal.deletion.WriterState;
+import dev.outrigger.backup.internal.jobs.JobServices;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredLock;
+import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.retention.Retention;
+import dev.outrigger.backup.internal.retention.WriterBackup;
+import dev.outrigger.backup.internal.retention.WriterBackups;
+import dev.outrigger.backup.store.Location;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Finds the stoppages that the files at one location show. Only reads. Used by one thread, once. */
+final class Survey {
+
+    /** One hold is what a lost disk leaves until the restore, and the note of the replacement tells of it. */
+    private static final int MAX_HOLDS = 1;
+
+    private final JobServices services;
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final Location location;
+    private final Function<String, WriterState> jobs;
+    private final List<Stoppage> found = new ArrayList<>();
+
+    /** @param jobs tells the state of a job of this node */
+    Survey(JobServices services, BackupRepository repository, Function<String, WriterState> jobs) {
+        this.services = services;
+        this.context = services.backup();
+        this.repository = repository;
+        this.location = repository.location();
+        this.jobs = jobs;
+    }
+
+    List<Stoppage> run() throws IOException {
+        // The garbage collection lists the whole location, so it also knows the backups of other writers.
+        Set<BackupId> unfinished = new TreeSet<>(services.metrics().at(location).leftAlone());
+        boolean hasRule = services.policies().retention(location).isPresent();
+        try {
+            List<WriterBackup> backups = new WriterBackups(context, repository, context.writer()).read();
+            findDamage(backups);
+            if (hasRule) {
+                findHolds(backups);
+            }
+            repository.index().entries(context.writer()).forEach(entry -> unfinished.add(entry.id()));
+            backups.forEach(backup -> unfinished.remove(backup.id()));
+        } catch (BadManifestException e) {
+            if (hasRule) {
+                found.add(new Stoppage(
+                        "retention deletes nothing at " + location + ", since it cannot read " + e.getMessage(),
+                        "Give the node the key that has signed that backup, or let it accept unsigned backups."
+                                + " If the manifest is broken, delete that backup with last=true"));
+            }
+        }
+        for (BackupId id : unfinished) {
+            findLostWriter(id);
+        }
+        return List.copyOf(found);
+    }
+
+    private void findDamage(List<WriterBackup> backups) {
+        Retention.unreplacedDamage(backups).entrySet().stream()
+                .findFirst()
+                .ifPresent(newest -> found.add(new Stoppage(
+                        "backup " + newest.getKey().clientId() + " at " + location
+                                + " is damaged, and no newer backup is known to have a good copy of table "
+                                + newest.getValue(),
+                        "Back up all tables to that location. GET /backups/"
+                                + newest.getKey().clientId()
+                                + " names the damaged files; if you have repaired them, verify that backup again")));
+    }
+
+    private void findHolds(List<WriterBackup> backups) {
+        long holds = backups.stream()
+                .flatMap(backup -> backup.hold().stream())
+                .distinct()
+                .count();
+        if (holds > MAX_HOLDS) {
+            found.add(new Stoppage(
+                    "retention holds old backups at " + location + " for each of " + holds
+                            + " starts with a new state directory",
+                    "Put the state directory on a disk that outlasts a restart. If the node has all its data, release the holds with "
+                            + context.dismissRequest()));
+        }
+    }
+
+    private void findLostWriter(BackupId id) throws IOException {
+        // A whole backup keeps only its own files. If the lock is unreadable, the backup may be of either kind.
+        Optional<StoredLock> lock = repository
+                .locks()
+                .readOrMalformed(id)
+                .filter(stored ->
+                        stored.lock().map(known -> known.series().isPresent()).orElse(true));
+        if (lock.isPresent() && repository.manifests().state(id) == StoredManifests.State.ABSENT) {
+            LostWriter.find(context, repository, jobs, lock.get())
+                    .ifPresent(lost -> found.add(new Stoppage(
+                            "the unfinished backup " + id.clientId() + " at " + location + " keeps "
+                                    + (lock.get().lock().isPresent() ? "all pieces of its series" : "its files")
+                                    + " from being removed: " + lost.evidence(),
+                            lost.remedy())));
+        }
+    }
+}

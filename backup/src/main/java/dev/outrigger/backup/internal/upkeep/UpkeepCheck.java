@@ -1,0 +1,112 @@
+package dev.outrigger.backup.internal.upkeep;
+
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.jobs.JobServices;
+import dev.outrigger.backup.internal.jobs.MaintenanceService;
+import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthCheck;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * The check {@code backup-upkeep}: fails while there is a {@link Stoppage} at a location with a policy. Not critical, since the node serves
+ * its data all the same. It stores nothing: the location and the records of jobs tell it everything again after a restart. Safe for use by
+ * many threads.
+ */
+public final class UpkeepCheck implements HealthCheck {
+
+    /** The name of the check. */
+    public static final String NAME = "backup-upkeep";
+
+    /** The options of the check. */
+    public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
+
+    /** Enough for a small directory, and well below the timeout of the check. The next call has the result of a slower survey. */
+    private static final Duration PATIENCE = Duration.ofMillis(100);
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final JobServices services;
+    private final List<SurveyedLocation> locations;
+    private final List<RecurringJob> recurring;
+    private final BooleanSupplier started;
+
+    /**
+     * Starts nothing.
+     *
+     * @param started tells whether the node runs jobs
+     */
+    public UpkeepCheck(JobServices services, MaintenanceService maintenance, BooleanSupplier started) {
+        this.services = services;
+        this.locations = services.policies().locations().stream()
+                .map(location -> new SurveyedLocation(location, services, maintenance::writerState))
+                .toList();
+        this.recurring = RecurringJob.of(services.policies());
+        this.started = started;
+    }
+
+    /** Returns the jobs whose records the check needs, beyond the history of the queue. */
+    public static Set<TaskId> jobsToKeep(BackupPolicies policies, Collection<Task> newestFirst) {
+        return RecurringJob.of(policies).stream()
+                .flatMap(job -> job.jobsToKeep(newestFirst))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public HealthResult check() {
+        if (started.getAsBoolean()) {
+            locations.forEach(SurveyedLocation::startIfDue);
+        }
+        Interrupts.join(threads(), PATIENCE);
+        List<Stoppage> stoppages = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (SurveyedLocation each : locations) {
+            each.stoppages().ifPresentOrElse(stoppages::addAll, () -> notes.add(each.location() + " is not read yet"));
+        }
+        for (RecurringJob job : recurring) {
+            job.stoppage(services.queue().tasks(), services.backup().clock().instant())
+                    .ifPresent(stoppages::add);
+        }
+        HealthResult result = stoppages.isEmpty()
+                ? HealthResult.healthy()
+                : HealthResult.unhealthy(stoppages.stream().map(Stoppage::cause).collect(Collectors.joining("; ")))
+                        .withAction(stoppages.stream()
+                                .map(Stoppage::remedy)
+                                .distinct()
+                                .collect(Collectors.joining(". ")));
+        return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
+    }
+
+    /** Called after a request that may have ended a stoppage without a job. Does not block. */
+    public void operatorHasActed() {
+        locations.forEach(SurveyedLocation::repeatIfStopped);
+    }
+
+    private List<Thread> threads() {
+        return locations.stream()
+                .flatMap(location -> location.running().stream())
+                .toList();
+    }
+
+    /**
+     * Ends the surveys.
+     *
+     * @param closeStores ends requests that hang
+     */
+    public void close(Runnable closeStores) {
+        locations.forEach(SurveyedLocation::close);
+        List<Thread> threads = threads();
+        threads.forEach(Thread::interrupt);
+        closeStores.run();
+        Interrupts.join(threads, CLOSE_TIMEOUT);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The check {@code backup-upkeep}. <em>Upkeep</em> is the work that keeps the backups at a location usable and their size bounded: retention,
+ * sweeps, verification and rehearsal. A <em>stoppage</em> is a part of it that does not continue until an operator acts.
+ */
+@NullMarked
+package dev.outrigger.backup.internal.upkeep;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,195 @@
+package dev.outrigger.backup.internal.verify;
+
+import dev.outrigger.backup.internal.archive.TransferControl;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Logs and stores what a job has found out about backups. Damage of an incremental backup is stored for each backup that it affects:
+ *
+ * <pre>
+ *   mark the series ──► find the backups that are affected ──► store their results ──► store the finder's own result
+ * </pre>
+ *
+ * <p>The mark comes first, and ends the series. A backup that is running may have used the piece, and is not found here; so in a marked series
+ * retention counts only on verified backups. The own result comes last: after a crash the damage is new again, and all is repeated. Used by
+ * one thread, for one finding.
+ */
+public final class ResultWriter {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** The number of damaged files of one backup that are logged. The stored result has more. */
+    private static final int MAX_LOGGED = 10;
+
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final JobControl control;
+    private boolean storedAll = true;
+
+    public ResultWriter(BackupContext context, BackupRepository repository, JobControl control) {
+        this.context = context;
+        this.repository = repository;
+        this.control = control;
+    }
+
+    /** Returns false if the location has not taken the mark or a result. */
+    boolean storedAll() {
+        return storedAll;
+    }
+
+    /**
+     * Records damage that a running backup has met in its series. That backup then begins again in a new series. Does nothing if no backup
+     * that exists is affected, or the series has its mark.
+     *
+     * @param reason why a file of the series is damaged
+     */
+    public void recordInSeries(SeriesId series, String reason) throws IOException {
+        try {
+            search(series, reason);
+        } catch (StoreException e) {
+            // An old file that times out for ever must not prevent the new backup.
+            LOG.warn("Series {} has damage that could not be recorded; verify its backups: {}", series, reason, e);
+        }
+    }
+
+    private void search(SeriesId series, String reason) throws IOException {
+        if (repository.pieces().isDamaged(series)) {
+            return;
+        }
+        SharedDamage damage = new SharedDamage(repository, series);
+        damage.add(reason);
+        damage.addMissing();
+        List<VerificationResult> affected = damage.unrecorded(context.writer());
+        if (!affected.isEmpty()) {
+            mark(series, affected.get(0));
+            storeOthers(affected);
+        }
+    }
+
+    /**
+     * Marks the series of a damaged backup, if it has one, and stores the results of the other backups that are affected.
+     *
+     * @param reading present if the pieces of a damaged shard may be read
+     * @return those results, and that of the damaged backup itself, which is not stored; none that was known
+     * @throws IOException if the store fails for the moment. The own result must not be stored then, or nobody would try again
+     */
+    List<VerificationResult> share(Manifest backup, VerificationResult own, Optional<TransferControl> reading)
+            throws IOException {
+        Optional<SeriesId> series = backup.series();
+        if (series.isEmpty()) {
+            return List.of();
+        }
+        mark(series.get(), own);
+        try {
+            SharedDamage damage = new SharedDamage(repository, series.get());
+            own.findings().forEach(finding -> damage.add(finding.reason()));
+            if (reading.isPresent()) {
+                damage.addHidden(backup, own.findings(), reading.get());
+            }
+            // Otherwise each damaged backup of a series would read the lists of all others.
+            if (!repository.verifications().cover(own.id(), own.findings())) {
+                damage.addMissing();
+            }
+            List<VerificationResult> affected =
+                    damage.unrecorded(backup.origin().map(BackupOrigin::writer).orElse(context.writer()));
+            storeOthers(affected.stream()
+                    .filter(result -> !result.id().equals(own.id()))
+                    .toList());
+            return affected;
+        } catch (StoreException e) {
+            reportRefusal(own, e);
+            return List.of();
+        }
+    }
+
+    private void mark(SeriesId series, VerificationResult result) throws IOException {
+        try {
+            repository.pieces().add(new SeriesFile.DamageMark(series));
+        } catch (StoreException e) {
+            reportRefusal(result, e);
+        }
+    }
+
+    private void storeOthers(List<VerificationResult> others) throws IOException {
+        for (VerificationResult other : others) {
+            logDamage(other);
+            try {
+                add(other, Outcome.DAMAGED);
+            } catch (StoreException e) {
+                reportRefusal(other, e);
+            }
+        }
+    }
+
+    /** Stores a result, and then removes those that it replaces. Succeeds if the location cannot be written. */
+    void store(VerificationResult result, Outcome outcome, List<VerificationName> replaced)
+            throws InterruptedIOException {
+        try {
+            add(result, outcome);
+            repository.records().remove(replaced);
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            reportNotStored(result, e);
+        }
+    }
+
+    private void add(VerificationResult result, Outcome outcome) throws IOException {
+        Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+        repository
+                .verifications()
+                .add(new VerificationRecord(now, context.nodeId(), result), outcome, context.random());
+    }
+
+    void logDamage(VerificationResult result) {
+        String damage = result.missing() + " files missing, " + result.corrupt() + " corrupt"
+                + (result.hasDoubt() ? " or unreadable" : "");
+        control.log("backup " + result.id() + " is damaged: " + damage);
+        LOG.warn("Backup {} is damaged: {}", result.id(), damage);
+        result.findings().stream()
+                .limit(MAX_LOGGED)
+                .forEach(finding -> LOG.warn(
+                        "Backup {}: file {} is {}: {}",
+                        result.id(),
+                        finding.file(),
+                        finding.isDoubt() ? "in doubt" : finding.state().label(),
+                        finding.reason()));
+    }
+
+    /** Throws a failure that may pass. */
+    private void reportRefusal(VerificationResult result, StoreException e) throws StoreException {
+        if (!e.isPermanent() && !(e instanceof StoreFullException)) {
+            throw e;
+        }
+        reportNotStored(result, e);
+    }
+
+    private void reportNotStored(VerificationResult result, IOException e) {
+        storedAll = false;
+        control.log("the result for backup " + result.id() + " could not be stored: " + Repositories.describe(e));
+        LOG.warn(
+                "The result of the verification of backup {} could not be stored; other nodes do not know it",
+                result.id(),
+                e);
+    }
+}

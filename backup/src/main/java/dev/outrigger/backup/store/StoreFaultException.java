@@ -1,0 +1,22 @@
+package dev.outrigger.backup.store;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thrown if a store has tried a request and failed, as with a bad sector or the status 500. That may pass. Unlike throttling or a timeout, it
+ * may also be the fault of one object.
+ */
+public final class StoreFaultException extends StoreException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** @param place such as a location; only the log shows it */
+    public StoreFaultException(String reason, Object place, @Nullable Throwable cause) {
+        super(Kind.WAIT, reason, place, cause);
+    }
+
+    @Override
+    public boolean mayConcernOneObject() {
+        return true;
+    }
+}

@@ -1,0 +1,139 @@
+package dev.outrigger.backup;
+
+import static dev.outrigger.backup.TestNode.TEST_LOCATION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.ObjectName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whichever job meets damage, each backup that it concerns gets one result. */
+class RecordedDamageTest {
+
+    private TestNode node;
+    private Operator operator;
+    private MemoryStore pieces;
+
+    @BeforeEach
+    void makeTwoBackups(@TempDir Path directory) throws IOException {
+        node = new TestNode(
+                        directory,
+                        builder -> builder.policy(BackupPolicy.at(TEST_LOCATION)
+                                .incremental(5)
+                                .backupEvery(Duration.ofDays(1), Duration.ZERO)))
+                .start();
+        node.tables.allowRehearsals();
+        node.tables.put("users", Map.of("0/large", Operator.LARGE));
+        operator = new Operator(node, TEST_LOCATION);
+        operator.backUp("b1", "b2");
+        pieces = node.store().pieces();
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        node.close();
+    }
+
+    private List<String> damagedResults() throws IOException {
+        return node.store().list("", "", 1_000).stream()
+                .flatMap(object -> VerificationName.of(object.name()).stream())
+                .filter(name -> name.outcome() == VerificationName.Outcome.DAMAGED)
+                .map(name -> name.id().value())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBackupRecordsAPieceThatIsGoneOrReplaced(boolean replaced) throws Exception {
+        operator.verify("b1");
+        ObjectName piece = operator.sharedPiece();
+        if (replaced) {
+            pieces.replace(
+                    piece, new byte[(int) pieces.stat(piece).orElseThrow().bytes()]);
+        } else {
+            pieces.delete(piece);
+        }
+
+        operator.backUp("b3");
+
+        assertThat(damagedResults()).containsExactly("b1", "b2");
+        assertThat(operator.listed("series").get("b3"))
+                .isNotEqualTo(operator.listed("series").get("b1"));
+        assertThat(operator.verify("b3").object("result").string("status")).isEqualTo("fine");
+    }
+
+    @Test
+    void aCopyOfAPieceIsNoDamage() throws Exception {
+        ObjectName piece = operator.sharedPiece();
+        pieces.replace(piece, pieces.read(piece, Integer.MAX_VALUE).orElseThrow());
+
+        operator.backUp("b3");
+
+        assertThat(damagedResults()).isEmpty();
+    }
+
+    @Test
+    void aBackupRecordsThatTheListOfItsBaseIsGone() throws Exception {
+        node.store().delete(new ObjectName("shard-0-users-b2.pieces"));
+
+        operator.backUp("b3");
+
+        assertThat(damagedResults()).containsExactly("b2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore", "backup"})
+    void allBackupsAreFoundWhenTheMemberFilesAreGoneToo(String finder) throws Exception {
+        pieces.forEach(object -> pieces.delete(object.name()));
+
+        if (finder.equals("backup")) {
+            operator.backUp("b3");
+        } else {
+            assertThat(node.post("/restore", operator.restoreRequest("b2"))).startsWith("422");
+        }
+
+        assertThat(damagedResults()).containsExactly("b1", "b2");
+    }
+
+    @Test
+    void aMissingListHidesNoMissingPieceAndASecondRequestAddsNoResult() throws Exception {
+        node.store().delete(new ObjectName("shard-0-users-b2.pieces"));
+        pieces.delete(operator.sharedPiece());
+
+        node.post("/restore", operator.restoreRequest("b2"));
+        node.post("/restore", operator.restoreRequest("b2"));
+
+        assertThat(damagedResults()).containsExactly("b1", "b2");
+    }
+
+    @Test
+    void aRehearsalRecordsDamagedMetadata() throws Exception {
+        node.store().replace(new ObjectName("users-b2-metadata.json"), new byte[1]);
+
+        operator.run("/backups/b2/prove");
+
+        assertThat(damagedResults()).containsExactly("b2");
+    }
+
+    @Test
+    void theVerificationOfOneBackupIsFollowedByOneNewBackup() throws Exception {
+        pieces.delete(operator.sharedPiece());
+
+        operator.verify("b2");
+        operator.verify("b1");
+
+        assertThat(operator.listed("status").values()).containsExactlyInAnyOrder("damaged", "damaged", "completed");
+    }
+}

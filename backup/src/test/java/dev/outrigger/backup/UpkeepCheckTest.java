@@ -1,0 +1,277 @@
+package dev.outrigger.backup;
+
+import static dev.outrigger.backup.TestNode.TEST_LOCATION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.HealthStatus;
+import dev.outrigger.metrics.internal.ExpositionFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The check that fails while retention, sweeps, verification or rehearsal have stopped. */
+class UpkeepCheckTest {
+
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final BackupPolicy POLICY = BackupPolicy.at(TEST_LOCATION).keepLast(3);
+
+    @TempDir
+    Path directory;
+
+    private TestNode node;
+    private Operator operator;
+
+    private void start(BackupPolicy policy) throws IOException {
+        start(builder -> builder.policy(policy));
+    }
+
+    private void start(UnaryOperator<BackupsBuilder> settings) throws IOException {
+        node = new TestNode(directory, settings).start();
+        node.store().setClock(node.clock);
+        node.tables.allowRehearsals();
+        operator = new Operator(node, TEST_LOCATION);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        node.close();
+    }
+
+    private HealthResult checkNow() throws Exception {
+        return node.sidecar.checks.get("backup-upkeep").check();
+    }
+
+    private static boolean isSurveying() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().equals("outrigger-backup-upkeep"));
+    }
+
+    /** Returns message and action when all that is due has run; nothing if the check passes. */
+    private String check() throws Exception {
+        operator.awaitIdle();
+        checkNow();
+        Operator.soon().until(() -> !isSurveying());
+        HealthResult result = checkNow();
+        return result.status() == HealthStatus.HEALTHY
+                ? ""
+                : result.message().orElseThrow() + ". " + result.action().orElseThrow();
+    }
+
+    private void assertFailsAlsoAfterARestart(String... words) throws Exception {
+        assertThat(check()).contains(words);
+        node.restart();
+        assertThat(check()).contains(words);
+    }
+
+    private void loseStateDirectory() throws Exception {
+        node.close();
+        TestFiles.remove(directory.resolve("ops"));
+        node.store().setHook(StoreHooks.NONE);
+        node.clock.advance(Duration.ofMinutes(1));
+        node.start();
+    }
+
+    @Test
+    void anUnsignedBackupStopsRetentionUntilItIsDeleted() throws Exception {
+        AtomicBoolean signs = new AtomicBoolean();
+        start(builder -> (signs.get() ? builder.signingKey(new byte[32]) : builder).policy(POLICY.incremental(2)));
+        operator.backUp("unsigned");
+        signs.set(true);
+        node.restart();
+        operator.backUp("b2");
+
+        assertThat(MetricsText.of(node.sidecar, ExpositionFormat.TEXT_0_0_4))
+                .anyMatch(line -> line.startsWith("outrigger_backup_stored_bytes{"));
+        assertThat(node.jobs("gc")
+                        .get(0)
+                        .object("result")
+                        .optionalStrings("warnings")
+                        .orElseThrow())
+                .anyMatch(warning -> warning.startsWith("no rule deletes"));
+        assertFailsAlsoAfterARestart(
+                "retention deletes nothing at " + TEST_LOCATION, "backup unsigned", "accept unsigned");
+
+        operator.delete("unsigned", "&last=true");
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void aStoreThatRefusesDeletionsStopsRetentionUntilItsJobSucceeds() throws Exception {
+        start(POLICY.keepLast(1));
+        node.store().setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.DELETE && name.startsWith("shard-")) {
+                    throw MemoryStore.refusal("403 AccessDenied");
+                }
+            }
+        });
+        operator.backUp("b1", "b2");
+
+        assertFailsAlsoAfterARestart("retention at " + TEST_LOCATION + " has failed", "403 AccessDenied");
+
+        String retry = "/jobs/" + node.jobs("gc").get(0).string("id") + "/retry";
+        assertThat(check()).contains(retry);
+        node.store().setHook(StoreHooks.NONE);
+        node.post(retry, "");
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void theSecondFailedRehearsalInARowIsNews() throws Exception {
+        AtomicReference<TestKey> key = new AtomicReference<>(TestKey.OFFLINE);
+        start(builder -> key.get().withPrivateKey().apply(builder).policy(POLICY.proveEvery(DAY)));
+        operator.backUp("b1");
+        key.set(TestKey.ONLINE);
+        node.restart();
+
+        operator.advance(DAY);
+        assertThat(check()).isEmpty();
+        operator.advance(DAY);
+
+        assertFailsAlsoAfterARestart("the scheduled rehearsal at", "private key");
+    }
+
+    @Test
+    void aVerificationThatWaitsInVainDayAfterDayIsNews() throws Exception {
+        start(builder -> builder.policy(POLICY.verifyEvery(DAY)).maxWait(Duration.ZERO));
+        operator.backUp("b1");
+        node.store().setHook(StoreHooks.failing(Operation.READ, ".tar.zst"));
+        operator.advance(DAY);
+        operator.advance(DAY);
+
+        assertFailsAlsoAfterARestart("the scheduled verification at", "no answer");
+
+        node.store().setHook(StoreHooks.NONE);
+        operator.advance(DAY);
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void damageIsNewsUntilANewerBackupHasTheTable() throws Exception {
+        start(POLICY);
+        operator.backUp("b1", "b2");
+        assertThat(check()).isEmpty();
+        node.store().delete(new ObjectName("shard-0-users-b2.tar.zst"));
+        operator.verify("b2");
+        operator.run("/backup?wait=0", TestNode.backupRequest("other", "\"table_names\":[\"orders\"]"));
+
+        assertFailsAlsoAfterARestart("backup b2 at", "table users", "Back up all tables");
+
+        operator.backUp("b3");
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void aWriterThatHasLostItsJobPinsItsSeriesUntilAnOperatorAbortsIt() throws Exception {
+        start(POLICY.incremental(5));
+        operator.backUp("b1");
+        node.store().setHook(StoreHooks.failing(Operation.COMMIT, "-b2.pieces"));
+        operator.run("/backup?wait=0", TestNode.backupRequest("b2", "\"rule\":\"default\""));
+        loseStateDirectory();
+
+        operator.advance(DAY);
+        operator.backUp("b3");
+
+        assertThat(operator.listed("series").values()).doesNotHaveDuplicates();
+        assertFailsAlsoAfterARestart(
+                "keeps all pieces", "DELETE /backups/b2?unfinished=true&location=" + TEST_LOCATION);
+
+        operator.delete("b2", "&unfinished=true");
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void anotherNodeCountsAsGoneADayAfterItsLastPiece() throws Exception {
+        start(POLICY.incremental(5));
+        TestLocation other = new TestLocation(directory.resolve("other"));
+        other.pieces = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
+        MemoryStore slow = node.store().newClient();
+        slow.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.COMMIT && name.endsWith(".pieces")) {
+                    throw new StoreException(StoreException.Kind.WAIT, "no answer");
+                }
+                node.clock.advance(operation == Operation.COMMIT ? DAY : Duration.ZERO);
+            }
+        });
+        assertThatThrownBy(other.attempt(slow, "node-2", "b1")::run).isInstanceOf(StoreException.class);
+
+        operator.advance(Duration.ofHours(23));
+        operator.run("/gc");
+        assertThat(check()).isEmpty();
+        operator.advance(Duration.ofHours(2));
+        operator.run("/gc");
+
+        assertFailsAlsoAfterARestart("node node-2 is writing it", "DELETE /backups/b1?unfinished=true");
+    }
+
+    @Test
+    void theSecondHoldIsNewsUntilTheHoldsAreReleased() throws Exception {
+        start(POLICY);
+        operator.backUp("b1");
+        loseStateDirectory();
+        operator.backUp("b2");
+        assertThat(check()).isEmpty();
+        loseStateDirectory();
+        operator.backUp("b3");
+
+        assertFailsAlsoAfterARestart("2 starts with a new state directory", "DELETE /replacement");
+
+        node.delete("/replacement");
+        assertThat(check()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 120})
+    void itPassesThroughAnOutageOfAnHourRestartsAndDeletions(int maxWaitMinutes) throws Exception {
+        Duration step = Duration.ofMinutes(15);
+        start(builder -> builder.maxWait(Duration.ofMinutes(maxWaitMinutes))
+                .policy(POLICY.incremental(2)
+                        .backupEvery(step, Duration.ZERO)
+                        .verifyEvery(step)
+                        .proveEvery(step)));
+        operator.backUp("b1", "b2");
+        operator.delete("b1", "");
+
+        for (int i = 0; i < 10; i++) {
+            node.store().setHook(i >= 1 && i <= 5 ? StoreHooks.failingAlways() : StoreHooks.NONE);
+            if (i % 3 == 2) {
+                node.restart();
+            }
+            operator.advance(step);
+            assertThat(check()).isEmpty();
+        }
+        assertThat(operator.listed("status")).doesNotContainKey("b2");
+    }
+
+    @Test
+    void aLocationThatHangsDelaysNeitherTheCheckNorTheEnd() throws Exception {
+        start(POLICY);
+        operator.awaitIdle();
+        node.store().setHook(StoreHooks.blocking(Operation.LIST, "", new CountDownLatch(1)));
+
+        assertThat(checkNow().details()).containsEntry("notes", TEST_LOCATION + " is not read yet");
+
+        node.close();
+        assertThat(isSurveying()).isFalse();
+    }
+}

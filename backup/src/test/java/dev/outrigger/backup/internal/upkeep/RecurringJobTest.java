@@ -1,0 +1,92 @@
+package dev.outrigger.backup.internal.upkeep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.internal.jobs.MaintenanceRequest;
+import dev.outrigger.backup.internal.jobs.RehearsalTask;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class RecurringJobTest {
+
+    private static final Location AT = Location.parse("s3://bucket/backups");
+    private static final RecurringJob DAILY = RecurringJob.of(
+                    new BackupPolicies(List.of(BackupPolicy.at(AT.toString()).proveEvery(Duration.ofDays(1)))))
+            .get(0);
+    private static final MaintenanceRequest SCHEDULED = new MaintenanceRequest.All(AT, false);
+    private static final MaintenanceRequest REQUESTED = new MaintenanceRequest.One(AT, new BackupId("b1"), false);
+
+    private static Instant day(int number) {
+        return Instant.EPOCH.plus(Duration.ofDays(number));
+    }
+
+    private static Task job(int day, MaintenanceRequest request, TaskState state) {
+        return new Task(
+                new TaskId("00000000000" + day + "-0000-0000000000000000"),
+                1,
+                TaskRequest.of(RehearsalTask.TYPE, request.encode()),
+                state,
+                1,
+                0,
+                day(day),
+                1,
+                Optional.empty(),
+                false,
+                TaskProgress.NONE,
+                Optional.empty(),
+                Optional.of("no space"),
+                TaskResult.none(),
+                day(day),
+                day(day),
+                Optional.of(day(day)).filter(any -> state.isFinal()));
+    }
+
+    private static Task failed(int day) {
+        return job(day, SCHEDULED, TaskState.FAILED);
+    }
+
+    @Test
+    void aMemberForgetsItsFailuresWhenOthersHaveHadTheRunsForTwoIntervals() {
+        assertThat(DAILY.stoppage(List.of(failed(2), failed(1)), day(4))).isPresent();
+        assertThat(DAILY.stoppage(List.of(failed(2), failed(1)), day(5))).isEmpty();
+        assertThat(DAILY.stoppage(List.of(job(3, SCHEDULED, TaskState.PENDING), failed(2), failed(1)), day(5)))
+                .isPresent();
+    }
+
+    @Test
+    void aRequestedRehearsalCountsOnlyIfItSucceeds() {
+        assertThat(DAILY.stoppage(List.of(job(2, REQUESTED, TaskState.FAILED), failed(1)), day(2)))
+                .isEmpty();
+        assertThat(DAILY.stoppage(List.of(job(3, REQUESTED, TaskState.COMPLETED), failed(2), failed(1)), day(3)))
+                .isEmpty();
+    }
+
+    @Test
+    void theKeptJobsTellTheSameAsAll() {
+        List<Task> all =
+                List.of(failed(6), failed(5), failed(4), failed(3), job(2, SCHEDULED, TaskState.COMPLETED), failed(1));
+
+        Set<TaskId> ids = DAILY.jobsToKeep(all).collect(Collectors.toSet());
+
+        assertThat(ids).hasSize(3);
+        assertThat(DAILY.stoppage(
+                        all.stream().filter(job -> ids.contains(job.id())).toList(), day(6)))
+                .isPresent()
+                .isEqualTo(DAILY.stoppage(all, day(6)));
+    }
+}
