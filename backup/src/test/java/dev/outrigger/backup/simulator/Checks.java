@@ -82,8 +82,8 @@ final class Checks {
         this.codec = keys.all().signer().codec();
         this.encryption = new EncryptionChecks(store, keys.use());
         this.pieces = new PieceChecks(store, damage, encryption);
-        this.series = new SeriesChecks(damage, coverage);
         this.findings = new Findings(damage, coverage);
+        this.series = new SeriesChecks(damage, findings, coverage);
         this.contents = new ContentChecks(store, pieces);
     }
 
@@ -91,9 +91,10 @@ final class Checks {
     MemoryStore.Hook watching(MemoryStore.Hook process, NodeKeys keys) {
         Set<String> ended = new HashSet<>(pieces.markedSeries());
         backups().stream()
-                .filter(backup -> findings.wasDamaged(backup.id()))
+                .filter(backup -> findings.wasDamaged(backup.id()) && !findings.mayHaveRecovered(backup.id()))
                 .forEach(backup -> damage.seriesOf(backup).ifPresent(ended::add));
-        return encryption.watching(pieces.watching(series.watching(process, ended), keys), keys);
+        return encryption.watching(
+                pieces.watching(series.watching(damage.unreadable.watching(process), ended), keys), keys);
     }
 
     Damage damage() {
@@ -197,19 +198,19 @@ final class Checks {
         return restores.stream().anyMatch(restore -> restore.protects(id));
     }
 
-    /** Returns the files of a backup that were changed so far. */
+    /** Returns the files of a backup that were changed so far, or will never be readable. */
     Set<ObjectName> damagedFiles(BackupId id) {
         return everCommitted
                 .get(id)
                 .files()
                 .map(BackupFile::name)
-                .filter(damage::concerns)
+                .filter(file -> damage.concerns(file) || damage.staysUnreadable(file))
                 .collect(Collectors.toSet());
     }
 
     /** Receives what a restore takes for damage. The next check throws, since a restore may catch what its listener throws. */
     void reportDamage(BackupId id, ObjectName file) {
-        if (exists(id) && !damage.concerns(file)) {
+        if (exists(id) && !damage.explains(file)) {
             wronglyReported = Optional.of(file);
         }
     }
@@ -390,7 +391,7 @@ final class Checks {
     List<TableName> undamagedTables(Manifest backup) {
         return backup.tables().stream()
                 .filter(table -> table.status() == TableStatus.COMPLETED)
-                .filter(table -> table.files().map(BackupFile::name).noneMatch(damage::concerns))
+                .filter(table -> table.files().map(BackupFile::name).noneMatch(damage::explains))
                 .map(ManifestTable::name)
                 .toList();
     }

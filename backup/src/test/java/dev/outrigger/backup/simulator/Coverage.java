@@ -19,6 +19,7 @@ final class Coverage {
         LISTED_PIECES,
         SHARED_PIECES,
         REMOVED_PIECES,
+        FILES_IN_DOUBT,
         /** A verification or a restore has found a damaged piece that another backup has too. */
         SHARED_DAMAGE_FOUND
     }

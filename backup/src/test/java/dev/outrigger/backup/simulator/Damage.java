@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What a history has damaged, and which files of backups that concerns. Used by one thread at a time. */
 final class Damage {
@@ -20,6 +21,8 @@ final class Damage {
 
     /** What the list of each shard names that was ever committed. */
     private final Map<ObjectName, List<Piece>> lists = new HashMap<>();
+
+    final UnreadableFiles unreadable = new UnreadableFiles();
 
     void add(ObjectName file) {
         files.add(file);
@@ -65,6 +68,20 @@ final class Damage {
     /** Returns whether a file, or a piece that it names, was changed. */
     boolean concerns(ObjectName file) {
         return isChanged(file) || names(file, pieces);
+    }
+
+    /** Returns whether a job may report a file: it or one of its pieces was changed, or has ever been unreadable. */
+    boolean explains(ObjectName file) {
+        return concerns(file) || withPieces(file).anyMatch(unreadable::wasEver);
+    }
+
+    /** Returns whether no job can ever read a file with all its pieces. */
+    boolean staysUnreadable(ObjectName file) {
+        return withPieces(file).anyMatch(unreadable::isForEver);
+    }
+
+    private Stream<String> withPieces(ObjectName file) {
+        return Stream.concat(Stream.of(file.value()), piecesOf(file).stream().map(Piece::toString));
     }
 
     /** Returns whether a file is a list with one of some pieces. */

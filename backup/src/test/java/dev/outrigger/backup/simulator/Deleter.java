@@ -64,6 +64,9 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<
     /** Tells whether this process must know of damage of a copy when it deletes a backup. Results disappear with their backup. */
     private boolean mustKnow(Predicate<Knowledge> isDamaged, Manifest copy, Manifest deleted, Checks checks) {
         Optional<Knowledge> atMarker = Optional.ofNullable(marked.get(deleted.id()));
+        if (checks.findings().mayHaveRecovered(copy.id())) {
+            return false;
+        }
         return known.filter(isDamaged).isPresent()
                 || (checks.exists(copy.id()) && atMarker.filter(isDamaged).isPresent());
     }
@@ -79,7 +82,8 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<
         for (ManifestTable table : deleted.tables()) {
             if (table.status() == TableStatus.COMPLETED && !wasDropped(deleted, table.name(), checks)) {
                 requireCopies(deleted, table.name(), others, "", checks);
-                if (writer.isPresent() && !checks.findings().wasDamaged(deleted.id())) {
+                // A copy in doubt may be the last one that can be restored.
+                if (writer.isPresent() && !checks.findings().wasCertainlyDamaged(deleted.id())) {
                     requireCopies(deleted, table.name(), newer, "newest ", checks);
                 }
             }
@@ -137,8 +141,8 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<
                     .allMatch(copy -> mustKnow(then -> then.isDamaged(copy, table), copy, deleted, checks))) {
                 throw new Violation("the " + which + "good copy of a table is deleted", table + " of " + deleted.id());
             }
-            if (before.isVerified(deleted.id())
-                    && !checks.findings().wasDamaged(deleted.id())
+            if (before.everVerified().contains(deleted.id())
+                    && !checks.findings().wasCertainlyDamaged(deleted.id())
                     && copies.stream().noneMatch(copy -> checks.findings().wasVerified(copy.id()))) {
                 throw new Violation(
                         "the " + which + "verified copy of a table is deleted", table + " of " + deleted.id());

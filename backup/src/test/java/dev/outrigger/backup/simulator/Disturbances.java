@@ -52,6 +52,25 @@ final class Disturbances {
             faultOfIncrements(choices.pick(nodes));
             checks.check(Deleter.OF_OTHERS);
         }
+        checks.damage().unreadable.nextStep();
+        if (!checks.backups().isEmpty() && choices.oneIn(30)) {
+            makeUnreadable(choices.pick(checks.backups()), choices.pick(nodes));
+        }
+    }
+
+    /** Often a verification has passed the backup before, and often one finds the file at once. */
+    private void makeUnreadable(Manifest backup, SimulatedNode node) throws IOException {
+        if (choices.oneIn(3)) {
+            simulation.verifyAtOnce(node, backup.id());
+        }
+        List<Piece> pieces = checks.damage().piecesOf(backup);
+        String name = pieces.isEmpty() || choices.oneIn(4)
+                ? choices.pick(backup.files().toList()).name().value()
+                : choices.pick(pieces).toString();
+        simulation.occur(Fault.UNREADABLE_FILE, checks.damage().unreadable.add(name, choices));
+        if (choices.oneIn(2)) {
+            simulation.verifyAtOnce(node, backup.id());
+        }
     }
 
     private void fault(SimulatedNode node) throws IOException {

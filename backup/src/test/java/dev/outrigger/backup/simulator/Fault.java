@@ -39,6 +39,8 @@ enum Fault {
     REPLACED_PIECE,
     /** A piece disappears. */
     MISSING_PIECE,
+    /** The store does not return a file or a piece, for a while or for ever. */
+    UNREADABLE_FILE,
     /** The store has no space for a write. */
     FULL_STORE,
     /** Others back up or delete between two operations of a process that joins or sweeps their series. */

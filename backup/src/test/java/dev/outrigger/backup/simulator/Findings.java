@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +36,14 @@ final class Findings {
     /** The pieces whose finder has stored all its results. */
     private final Set<Piece> knownPieces = new HashSet<>();
 
+    private final Set<Piece> piecesInDoubt = new HashSet<>();
+    private final Set<BackupId> everCertainlyDamaged = new HashSet<>();
+
+    /** The results that have a file in doubt, which a later verification may end. */
+    private final Set<VerificationName> withDoubt = new HashSet<>();
+
+    private final Set<BackupId> withEndedDoubt = new HashSet<>();
+
     Findings(Damage damage, Coverage coverage) {
         this.damage = damage;
         this.coverage = coverage;
@@ -45,9 +54,19 @@ final class Findings {
         Set<String> files = new HashSet<>();
         if (name.outcome() == Outcome.DAMAGED) {
             everDamaged.add(name.id());
-            JsonReader.object(content).objects("findings").forEach(finding -> files.add(finding.string("file")));
-            if (exists && !files.stream().map(ObjectName::new).allMatch(damage::concerns)) {
-                throw new Violation("a good file is recorded as damaged", files);
+            for (JsonObject finding : JsonReader.object(content).objects("findings")) {
+                ObjectName file = new ObjectName(finding.string("file"));
+                boolean isDoubt = isDoubt(finding.string("reason"));
+                if (exists && !(isDoubt ? damage.explains(file) : damage.concerns(file))) {
+                    throw new Violation("a good file is recorded as damaged", file);
+                }
+                files.add(file.value());
+                if (isDoubt) {
+                    withDoubt.add(name);
+                    coverage.add(Coverage.Event.FILES_IN_DOUBT, 1);
+                } else {
+                    everCertainlyDamaged.add(name.id());
+                }
             }
         } else if (name.outcome().isFine()) {
             everVerified.add(name.id());
@@ -55,8 +74,30 @@ final class Findings {
         results.put(name, files);
     }
 
+    private static boolean isDoubt(String reason) {
+        return reason.contains(" cannot be read: ");
+    }
+
     void remove(VerificationName name) {
         results.remove(name);
+        if (withDoubt.remove(name)) {
+            withEndedDoubt.add(name.id());
+        }
+    }
+
+    /** Returns whether doubt that was once known of a backup may have ended. */
+    boolean mayHaveRecovered(BackupId id) {
+        return withEndedDoubt.contains(id);
+    }
+
+    /** Returns whether a file of a backup was ever found missing or corrupt, and not only unreadable. */
+    boolean wasCertainlyDamaged(BackupId id) {
+        return everCertainlyDamaged.contains(id);
+    }
+
+    /** Returns the pieces whose doubt a finder has recorded so far. */
+    Set<Piece> piecesInDoubt() {
+        return Set.copyOf(piecesInDoubt);
     }
 
     boolean wasVerified(BackupId id) {
@@ -77,17 +118,21 @@ final class Findings {
             Matcher reason = PIECE.matcher(finding.reason());
             if (reason.lookingAt()) {
                 Piece piece = Piece.parse(reason.group(1));
-                if (!markedSeries.contains(piece.series())) {
+                boolean isDoubt = isDoubt(finding.reason());
+                if (!isDoubt && !markedSeries.contains(piece.series())) {
                     throw new Violation("a damaged piece does not mark its series", piece);
                 }
                 List<Manifest> others = backups.stream()
                         .filter(backup -> !backup.id().equals(stored.id()))
                         .filter(backup -> has(backup, Set.of(piece)))
+                        .filter(backup -> !isDoubt || !mayHaveRecovered(backup.id()))
                         .toList();
                 others.forEach(other -> requireMarked(other, piece));
                 coverage.add(Coverage.Event.SHARED_DAMAGE_FOUND, others.isEmpty() ? 0 : 1);
-                knownPieces.add(piece);
-            } else if (Piece.isList(finding.file()) && !damage.isChanged(finding.file())) {
+                (isDoubt ? piecesInDoubt : knownPieces).add(piece);
+            } else if (Piece.isList(finding.file())
+                    && !damage.isChanged(finding.file())
+                    && !isDoubt(finding.reason())) {
                 throw new Violation("a finding does not name its piece", finding);
             }
         }
@@ -121,6 +166,7 @@ final class Findings {
                 .collect(Collectors.toSet());
         return Knowledge.of(
                 results,
+                Set.copyOf(everVerified),
                 (backup, file) ->
                         isReadableListWith(file, known) || (!wasVerified(backup) && damage.names(file, suspected)),
                 dropped,

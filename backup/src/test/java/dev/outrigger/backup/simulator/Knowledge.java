@@ -19,6 +19,7 @@ import java.util.function.BinaryOperator;
  * What verifications have found until one moment.
  *
  * @param results the valid result of each backup
+ * @param everVerified the backups that a verification has passed
  * @param damagedFiles of all backups
  * @param hasDamagedPiece tells whether a file of a backup names a piece whose damage is known, also if the backup is committed later
  * @param dropped the copies of tables that were declared dropped
@@ -26,6 +27,7 @@ import java.util.function.BinaryOperator;
  */
 record Knowledge(
         Map<BackupId, VerificationName> results,
+        Set<BackupId> everVerified,
         Set<String> damagedFiles,
         BiPredicate<BackupId, ObjectName> hasDamagedPiece,
         Set<DroppedCopies.Copy> dropped,
@@ -34,6 +36,7 @@ record Knowledge(
     /** @param stored the results at the location, with the damaged files that each names */
     static Knowledge of(
             Map<VerificationName, Set<String>> stored,
+            Set<BackupId> everVerified,
             BiPredicate<BackupId, ObjectName> hasDamagedPiece,
             Set<DroppedCopies.Copy> dropped,
             long time) {
@@ -43,7 +46,7 @@ record Knowledge(
             results.merge(name.id(), name, BinaryOperator.maxBy(VerificationName.VALIDITY));
             damagedFiles.addAll(files);
         });
-        return new Knowledge(results, damagedFiles, hasDamagedPiece, dropped, time);
+        return new Knowledge(results, everVerified, damagedFiles, hasDamagedPiece, dropped, time);
     }
 
     boolean isDamaged(BackupId id) {
@@ -54,10 +57,6 @@ record Knowledge(
     boolean isDamaged(Manifest backup) {
         return isDamaged(backup.id())
                 || backup.files().anyMatch(file -> hasDamagedPiece.test(backup.id(), file.name()));
-    }
-
-    boolean isVerified(BackupId id) {
-        return has(id, Outcome.VERIFIED) || has(id, Outcome.VERIFIED_STORED);
     }
 
     private boolean has(BackupId id, Outcome outcome) {

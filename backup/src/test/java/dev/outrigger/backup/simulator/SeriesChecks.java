@@ -19,7 +19,11 @@ import java.util.Set;
 final class SeriesChecks {
 
     private final Damage damage;
+    private final Findings findings;
     private final Coverage coverage;
+
+    /** The pieces that were in doubt when each backup was requested, by its token. */
+    private final Map<String, Set<Piece>> doubted = new HashMap<>();
 
     /** The pieces of which the store could tell that they were damaged when each backup was requested, by its token. */
     private final Map<String, Set<Piece>> noticeable = new HashMap<>();
@@ -30,13 +34,15 @@ final class SeriesChecks {
     /** The first backup of each series. */
     private final Map<String, Manifest> first = new HashMap<>();
 
-    SeriesChecks(Damage damage, Coverage coverage) {
+    SeriesChecks(Damage damage, Findings findings, Coverage coverage) {
         this.damage = damage;
+        this.findings = findings;
         this.coverage = coverage;
     }
 
     void addRequest(BackupRequest request) {
         noticeable.put(request.token(), damage.noticeablePieces());
+        doubted.put(request.token(), findings.piecesInDoubt());
     }
 
     /** Returns the hook of a process, which records the manifest that the process creates. */
@@ -71,6 +77,9 @@ final class SeriesChecks {
                 first.computeIfAbsent(series, any -> backup).origin().orElseThrow();
         if (origin.rule().isEmpty() || !origin.writer().equals(other.writer())) {
             throw new Violation("a backup is in a series that is not of its writer and rule", backup.id());
+        }
+        if (pieces.stream().anyMatch(doubted.get(backup.token())::contains)) {
+            throw new Violation("a backup rests on a piece that was in doubt before", backup.id());
         }
         if (ended.get(backup.id()).contains(series)) {
             throw new Violation(

@@ -23,6 +23,7 @@ import dev.outrigger.backup.internal.verify.BackupVerifier;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -302,7 +303,17 @@ final class SimulatedActions {
         Set<ObjectName> damaged = checks.damagedFiles(id);
         List<Manifest> before = checks.backups();
         simulation.start(node, "verify " + id, Deleter.OF_OTHERS, repository -> {
-            BackupVerifier.Verified verified = new BackupVerifier(context, repository, JobControl.NONE).verify(id);
+            BackupVerifier.Verified verified;
+            try {
+                verified = new BackupVerifier(context, repository, JobControl.NONE).verify(id);
+            } catch (StoreException e) {
+                if (!simulation.hadFault()
+                        && checks.exists(id)
+                        && checks.damage().unreadable.areAllForEver()) {
+                    throw new Violation("an unreadable file keeps a verification from its result", id + ": " + e);
+                }
+                throw e;
+            }
             checks.requireResult(verified.result(), damaged, keys);
             if (verified.stored()) {
                 checks.requireShared(verified.result(), before);

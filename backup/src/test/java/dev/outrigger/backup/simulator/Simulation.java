@@ -257,9 +257,13 @@ final class Simulation {
         Optional<Manifest> newest = checks.newestBeside(other);
         if (newest.isPresent() && choices.oneIn(4)) {
             disturbances.damage(newest.get());
-            actions.verify(node, newest.get().id());
-            runAtOnce(0);
+            verifyAtOnce(node, newest.get().id());
         }
+    }
+
+    void verifyAtOnce(SimulatedNode node, BackupId id) throws IOException {
+        actions.verify(node, id);
+        runAtOnce(0);
     }
 
     /**
