@@ -25,6 +25,7 @@ import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.metrics.TaskMetrics;
 import dev.outrigger.backup.internal.node.BackupHistory;
+import dev.outrigger.backup.internal.node.ClosedTablesCheck;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
@@ -84,8 +85,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * }
  * }</pre>
  *
- * <p>Adds routes below the prefix of the admin API, metrics, three checks that are not critical, and the readiness gate {@code restoring}.
- * Jobs run while the sidecar runs.
+ * <p>Adds routes below the prefix of the admin API, metrics, checks that are not critical, and the readiness gates {@code restoring} and
+ * {@code backup-tables}. Jobs run while the sidecar runs.
  * Jobs that were interrupted by the end of the last process continue first.
  *
  * <p>If the host has a check named {@code backup-latest} or {@code backup-locations}, or a route at {@code /replacement} below the prefix
@@ -106,6 +107,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final LocationCheck locationCheck;
     private final UpkeepCheck upkeepCheck;
     private final Set<String> hostTaskTypes;
+    private final ClosedTablesCheck closedTables;
     private final TaskQueue queue;
     private final boolean startedByHost;
     private final AtomicBoolean startCalled = new AtomicBoolean();
@@ -142,6 +144,7 @@ public final class Backups implements Extension, AutoCloseable {
                 settings.stateDirectory.resolve(JobStores.PARTS));
         this.hostTaskTypes = Set.copyOf(settings.hostTasks.keySet());
         this.startedByHost = settings.startedByHost;
+        this.closedTables = new ClosedTablesCheck(settings.source, settings.target);
         this.waitingBackups = new WaitingBackups(settings.target);
         this.policies = settings.policies;
         this.roots = Set.copyOf(settings.roots);
@@ -180,6 +183,7 @@ public final class Backups implements Extension, AutoCloseable {
         addTaskTypes(settings.taskOptions);
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
+        closedTables.start();
     }
 
     Collection<Task> jobs() {
@@ -230,6 +234,8 @@ public final class Backups implements Extension, AutoCloseable {
         BackupMetrics metrics = services.metrics();
         new LibraryRegistrar(registrar)
                 .gate(services.restoreGate().gate())
+                .gate(closedTables.gate())
+                .check(ClosedTablesCheck.NAME, ClosedTablesCheck.OPTIONS, closedTables)
                 .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, stateCheck)
                 .check(LocationCheck.NAME, LocationCheck.OPTIONS, locationCheck)
                 .check(LatestBackups.CHECK, LatestBackups.OPTIONS, latest::check)
@@ -322,12 +328,13 @@ public final class Backups implements Extension, AutoCloseable {
     /**
      * Says that the host has dropped a table on purpose. Until then, a table that is missing from later backups counts as lost, and its last
      * copies stay. Afterwards the retention rules of the {@linkplain BackupsBuilder#policy policies} may delete them too. A later table of
-     * the same name is not affected.
+     * the same name is not affected. If a job has left the table closed, the library stops trying to open it.
      *
      * <p>Called after the table was dropped, by any thread; in a cluster on one member. Does not wait for the locations: it records a job for
      * each, which continues after a restart. If that is not possible, the log has a warning and the copies stay.
      */
     public void tableDropped(TableName table) {
+        closedTables.tableDropped(table);
         for (Location location : policies.locations()) {
             JobServices.followUp(location, at -> queue.enqueue(DroppedTableService.request(table, at)));
         }
@@ -351,6 +358,7 @@ public final class Backups implements Extension, AutoCloseable {
     /** Stops running jobs, which continue at the next start, and closes all resources. A second call does nothing. */
     @Override
     public void close() {
+        closedTables.close();
         topology.close();
         queue.close();
         waitingBackups.close();

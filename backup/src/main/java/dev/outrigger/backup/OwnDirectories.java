@@ -2,6 +2,7 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.replacement.ReplacementFile;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
@@ -22,6 +23,7 @@ final class OwnDirectories {
             for (Path directory : JobStores.directories(settings.stateDirectory)) {
                 layout.reserve("the state of backups", directory);
             }
+            layout.reserveFile(settings.stateDirectory.resolve(ReplacementFile.NAME));
             for (Location location : locations) {
                 if (location instanceof FileLocation file) {
                     layout.reserve("backups", file.directory());

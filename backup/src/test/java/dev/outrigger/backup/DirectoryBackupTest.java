@@ -50,6 +50,7 @@ class DirectoryBackupTest {
     private Path state;
     private DirectoryTables tables;
     private TestSidecar sidecar;
+    private volatile Duration pause = Duration.ZERO;
     private volatile Runnable beforeTransfer = () -> {};
 
     @BeforeEach
@@ -96,7 +97,7 @@ class DirectoryBackupTest {
                 .root("file://" + allowed)
                 .throttle(bytes -> {
                     beforeTransfer.run();
-                    return Duration.ZERO;
+                    return pause;
                 })
                 .open();
         sidecar = new TestSidecar();
@@ -379,9 +380,85 @@ class DirectoryBackupTest {
                 .isThrownBy(() -> start(settings().tables("orders"::equals)))
                 .withMessage(
                         "tables: accepts 'orders', but it holds backups (expected: a test that is false for this name)");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> settings().tables("lost+found"::equals).open())
-                .withMessageContaining("'lost+found', but it belongs to the file system");
+    }
+
+    @Test
+    void aTestOfTablesNeedNotKnowLostAndFound() throws Exception {
+        start(settings().tables(name -> !name.equals("tmp")));
+        write("lost+found/#12", "found");
+        assertThat(tablesOf(backUp("b1"))).containsExactly("orders completed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "users/ops, ../backups, the state of backups",
+        "users, ../backups, the state of backups",
+        "../ops, users/old/backups, backups"
+    })
+    void dataBesideTheStateOrARootMakesABackupPartial(String stateAt, String rootAt, String content) throws Exception {
+        state = data.resolve(stateAt).normalize();
+        root = data.resolve(rootAt).normalize();
+        write("users/lost+found/#12", "found");
+        write("users/LOCK", "4711");
+        start(settings().excluded("LOCK"::equals));
+        assertThat(backUp("b1").string("status")).isEqualTo("completed");
+
+        write("users/old/1.db", "one");
+        JsonObject backup = backUp("b2");
+
+        assertThat(backup.string("status")).isEqualTo("partial");
+        assertThat(tablesOf(backup).get(1))
+                .contains("users failed", "it holds " + content, "'old/1.db'", "the setting tables");
+        assertThat(tablesOf(restore("b2").object("result"))).containsExactly("orders completed");
+        stop();
+        start(settings().tables("orders"::equals));
+        assertThat(backUp("b3").string("status")).isEqualTo("completed");
+    }
+
+    @Test
+    void aDryRunAndARestoreNameWhatTheyRemoveThatBackupsLeaveOut() throws Exception {
+        write("orders/keys/private.pem", "key");
+        write("users/1.db", "one");
+        start(settings().excluded("keys"::equals));
+        backUp("b1");
+        Files.createSymbolicLink(data.resolve("orders/latest"), directory);
+        String warning = "replacing table orders removes what backups leave out: 'keys', 'latest'";
+        String overwrite = ",\"restore_mode\":\"overwrite\"";
+
+        assertThat(warningsOf(json(post("/restore?dry_run=files", "b1", overwrite))))
+                .containsExactly(warning);
+        assertThat(post("/restore?dry_run=files", "b1", ",\"restore_mode\":\"skip_if_exists\""))
+                .doesNotContain("warnings");
+        String accepted = post("/restore", "b1", overwrite);
+
+        assertThat(warningsOf(json(accepted))).containsExactly(warning);
+        assertThat(warningsOf(awaitEnd(accepted).object("result"))).containsExactly(warning);
+        assertThat(data.resolve("orders/keys")).doesNotExist();
+        assertThat(warningsOf(restore("b1").object("result"))).isEmpty();
+    }
+
+    @Test
+    void aRestoreNamesWhatItHasRemovedBeforeARestart() throws Exception {
+        write("orders/notes", "mine");
+        write("users/1.db", "one");
+        start(settings().excluded("notes"::equals));
+        backUp("b1");
+        beforeTransfer = () -> {
+            if (Files.notExists(data.resolve("orders/notes"))) {
+                pause = Duration.ofHours(1);
+            }
+        };
+        String accepted = post("/restore", "b1", ",\"restore_mode\":\"overwrite\"");
+        await().until(() -> !pause.isZero());
+        stop();
+        beforeTransfer = () -> {};
+        pause = Duration.ZERO;
+        start(settings().excluded("notes"::equals));
+
+        assertThat(warningsOf(awaitEnd(accepted).object("result")))
+                .singleElement()
+                .asString()
+                .endsWith("'notes'");
     }
 
     @Test

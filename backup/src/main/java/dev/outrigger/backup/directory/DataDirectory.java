@@ -3,8 +3,10 @@ package dev.outrigger.backup.directory;
 import static dev.outrigger.backup.internal.host.TableException.quoted;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -13,12 +15,14 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Knows which entries of the data directory are tables, and what a backup leaves out. Safe for use by many threads. */
 final class DataDirectory implements TableLayout {
@@ -31,17 +35,29 @@ final class DataDirectory implements TableLayout {
 
     final Path root;
     final Path realRoot;
+    final StagingDirectory staging;
+    final Reopening reopening;
 
     private final DirectoryTablesBuilder settings;
     private final ReservedDirectories reserved;
 
-    /** @throws IllegalArgumentException if the host has declared {@code lost+found} a table */
     DataDirectory(DirectoryTablesBuilder settings) throws IOException {
         this.settings = settings;
         this.root = settings.root;
         this.realRoot = root.toRealPath();
         this.reserved = new ReservedDirectories(root, realRoot);
-        requireNotDeclared();
+        this.staging = new StagingDirectory(root.resolve(OWN).resolve("restores"));
+        this.reopening = new Reopening(settings, this);
+    }
+
+    @Override
+    public List<ClosedTables> closedTables() {
+        return List.of(reopening);
+    }
+
+    @Override
+    public void reserveFile(Path file) {
+        reserved.addFile(file);
     }
 
     @Override
@@ -63,7 +79,9 @@ final class DataDirectory implements TableLayout {
     private void requireNotDeclared() throws IOException {
         if (settings.tables.isPresent()) {
             for (Map.Entry<String, String> entry : reserved.byName().entrySet()) {
-                if (settings.tables.get().test(entry.getKey())) {
+                // No host means lost+found by a test that accepts all but some names.
+                if (!entry.getKey().equals(ReservedDirectories.LOST_AND_FOUND)
+                        && settings.tables.get().test(entry.getKey())) {
                     throw new IllegalArgumentException("tables: accepts " + quoted(entry.getKey()) + ", but "
                             + entry.getValue() + " (expected: a test that is false for this name)");
                 }
@@ -71,15 +89,56 @@ final class DataDirectory implements TableLayout {
         }
     }
 
-    /** Lists the tables. One whose name no table can have gets a stand-in, so that it fails by itself. */
+    /** Lists the tables. One whose name no table can have gets a stand-in, so that it fails by itself. So does a reserved one with data. */
     List<TableName> tables() throws IOException {
         List<TableName> tables = new ArrayList<>();
         for (Path entry : FileTree.list(root)) {
-            if (whyLeftOut(entry).isEmpty()) {
+            if (whyLeftOut(entry).isEmpty()
+                    || dataLeftOut(String.valueOf(entry.getFileName())).isPresent()) {
                 tables.add(nameOf(entry).orElseGet(() -> standIn(entry)));
             }
         }
         return tables;
+    }
+
+    /** Tells whether a table exists whose name passes a test. */
+    boolean hasTable(Predicate<TableName> counts) throws IOException {
+        for (Path entry : FileTree.list(root)) {
+            if (nameOf(entry).map(counts::test).orElse(true)
+                    && whyLeftOut(entry).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Tells whether the directory of a table is gone. Fails if that of the library is gone too, as on a volume that is missing for now. */
+    boolean isDeleted(TableName table) throws IOException {
+        boolean isGone = Files.notExists(directory(table), NOFOLLOW_LINKS);
+        if (isGone && !Files.exists(root.resolve(OWN))) {
+            throw new NoSuchFileException(root.resolve(OWN).toString());
+        }
+        return isGone;
+    }
+
+    /** Returns a file of the host in a directory that would be a table if it did not hold the state or backups. */
+    private Optional<String> dataLeftOut(String name) throws IOException {
+        return name.startsWith(".")
+                        || settings.tables.filter(tables -> !tables.test(name)).isPresent()
+                ? Optional.empty()
+                : reserved.findOtherData(name, settings.excluded);
+    }
+
+    /** Fails if a directory that is no table has data that the host expects in its backups. */
+    void requireNoDataLeftOut(TableName table) throws IOException {
+        Optional<String> file = dataLeftOut(table.value());
+        if (file.isPresent()) {
+            throw new TableException(
+                    "directory: " + quoted(table.value()) + " is left out since "
+                            + whyNoTable(table).orElseThrow() + ", but it has other data too, such as "
+                            + quoted(file.get())
+                            + " (expected: the state and the roots of backups outside the tables, or a name that the setting tables leaves out)");
+        }
     }
 
     private Optional<String> whyLeftOut(Path entry) throws IOException {
@@ -235,5 +294,16 @@ final class DataDirectory implements TableLayout {
             warnings.addAll(taken.warnings());
         }
         return warnings;
+    }
+
+    @Override
+    public Optional<String> wouldRemove(TableName table) throws IOException {
+        return RemovedFiles.describe(table, directory(table), settings.excluded);
+    }
+
+    @Override
+    public Optional<String> removes(RestoreId restore, TableName table) throws IOException {
+        return RemovedFiles.describe(
+                table, staging.table(restore, table).resolve(TableExchange.REPLACED), settings.excluded);
     }
 }

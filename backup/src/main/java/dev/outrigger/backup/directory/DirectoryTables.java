@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.host.EmptyDirectories;
 import dev.outrigger.backup.internal.host.OpenLayouts;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +69,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private final StagingDirectory staging;
     private final Path temporary;
 
-    /** The restored tables that are still in place, although the host could not open them. Guarded by this. */
-    private final Set<Staging> failedExchanges = new HashSet<>();
+    /** The restored tables that are still in place, although the host could not open them. Changed under the lock of this. */
+    private final Set<Staging> failedExchanges = ConcurrentHashMap.newKeySet();
 
     /** Set by {@link #recover}, before other threads see this object. */
     private Optional<DataDirectoryLock> lock = Optional.empty();
@@ -83,7 +83,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         this.settings = settings;
         this.data = data;
         this.guard = LockGuard.of(settings.process, data.realRoot);
-        this.staging = new StagingDirectory(data.root.resolve(DataDirectory.OWN).resolve("restores"));
+        this.staging = data.staging;
         this.temporary = data.root.resolve(DataDirectory.OWN).resolve("temporary");
     }
 
@@ -116,7 +116,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      * @param root the directory with the tables, on one file system
      * @param closer closes a table, if it is open: when it returns, nobody uses the files until the opener is called. Reads and writes wait
      *     or fail meanwhile. If it throws, the table stays open
-     * @param opener opens a table again, or one that is new. If it throws, the table stays closed
+     * @param opener opens a table again, or one that is new. If it throws, the table stays closed, and the library calls it again with
+     *     pauses until it returns. It is never called beside another action for the same table
      */
     public static DirectoryTablesBuilder builder(Path root, TableAction closer, TableAction opener) {
         return new DirectoryTablesBuilder(root, closer, opener);
@@ -136,9 +137,10 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         OpenLayouts.OF_PROCESS.add(data);
     }
 
-    /** Lets another process use the tables while this one goes on. The end of the process does the same. */
+    /** Ends the tries to open closed tables, and lets another process use the tables while this one goes on. The end of the process does the same. */
     @Override
     public void close() throws IOException {
+        data.reopening.stop();
         OpenLayouts.OF_PROCESS.remove(data);
         if (lock.isPresent()) {
             lock.get().close();
@@ -154,7 +156,9 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private LiveTable live(TableName table) throws IOException {
         Path directory = data.directory(table);
         return liveTables.computeIfAbsent(
-                table, name -> new LiveTable(name, directory, data.realRoot.resolve(name.value()), guard, settings));
+                table,
+                name -> new LiveTable(
+                        name, directory, data.realRoot.resolve(name.value()), guard, data.reopening, settings));
     }
 
     @Override
@@ -166,6 +170,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     public Optional<TableSnapshot> snapshot(TableName table) throws Exception {
         if (!exists(table)) {
             data.requireNoStandIn(table);
+            data.requireNoDataLeftOut(table);
             return Optional.empty();
         }
         return Optional.ofNullable(take(List.of(live(table))).get(table));
@@ -244,14 +249,27 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     }
 
     @Override
-    public synchronized void commit(StagedTable staged) throws Exception {
+    public void commit(StagedTable staged) throws Exception {
         TableName table = staged.table();
         if (staged.shards().size() != 1 || staged.shards().get(0).description().id() != 0) {
             throw new TableException("shards of table " + table + ": "
                     + staged.shards().size() + " (expected: one with the id 0, as DirectoryTables backs up)");
         }
+        data.reopening.suspend(table); // Without the lock of this, so that a try that hangs blocks no other table.
+        try {
+            putInPlace(staged);
+        } catch (Exception e) {
+            throw data.reopening.explain(table, e);
+        } finally {
+            data.reopening.resume(table);
+        }
+    }
+
+    private synchronized void putInPlace(StagedTable staged) throws Exception {
+        TableName table = staged.table();
         TableExchange exchange = exchange(staged.restore(), table);
         live(table).locked(() -> {
+            putBack(table);
             revert(new Staging(staged.restore(), table));
             if (!exchange.isDone()) {
                 replace(staged, exchange);
@@ -282,6 +300,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             undo(staged, replaces);
             throw e;
         }
+        data.reopening.remove(table);
     }
 
     /** Puts the replaced table back and opens it. */
@@ -292,12 +311,28 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             revert(new Staging(staged.restore(), table));
             if (replaces) {
                 settings.opener.run(table);
+                data.reopening.remove(table);
             }
         } catch (Exception | Error e) {
-            LOG.error("A restore of table {} has failed. It may be closed, since it could not be put back", table, e);
+            if (replaces) {
+                data.reopening.afterRestore(table, this::putBack, e);
+            } else {
+                LOG.error("A restore of table {} has failed, and its files could not be taken away", table, e);
+            }
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Reverts the failed exchanges of a table, whichever restore has left them. */
+    private void putBack(TableName table) throws IOException {
+        for (Staging failed : failedExchanges) {
+            if (failed.table().equals(table)) {
+                synchronized (this) {
+                    revert(failed);
+                }
             }
         }
     }

@@ -96,8 +96,8 @@ public final class DirectoryTablesBuilder {
      * <p>Default: every directory whose name does not begin with a dot is a table.
      *
      * <p>{@code lost+found} and the directories that hold the state of backups or a root of backups are never tables.
-     * If the predicate is true for one of them, {@link #open()} or {@code BackupsBuilder.open()} throws an
-     * {@link IllegalArgumentException}.
+     * If the predicate is true for a directory with the state or a root, {@code BackupsBuilder.open()} throws an
+     * {@link IllegalArgumentException}. Without a predicate, other data in such a directory makes backups partial.
      *
      * @param isTable receives the name of a directory in the root, also of one that does not exist
      */
@@ -108,7 +108,8 @@ public final class DirectoryTablesBuilder {
 
     /**
      * Names the files and directories within a table that a backup leaves out, such as lock files and caches. A
-     * snapshot never opens them, and does not close the table because of them.
+     * snapshot never opens them, and does not close the table because of them. A restore removes them with the table
+     * that it replaces, and names them in its warnings.
      *
      * <p>Default: nothing is left out.
      *
@@ -150,8 +151,6 @@ public final class DirectoryTablesBuilder {
      * <p><b>Call it before the host opens its tables</b>, in the only process that uses them.
      *
      * @return the source and the target for {@code Backups.builder}
-     * @throws IllegalArgumentException if the predicate of {@link #tables} is true for a directory that cannot be a
-     *     table
      * @throws IOException if the root cannot be read or written, if another process on this machine uses it, or if a
      *     table has two versions because the host has created it again before this call
      */

@@ -24,6 +24,7 @@ final class LiveTable {
     final TableName name;
     final Path directory;
     final LockGuard guard;
+    final Reopening reopening;
 
     /** Whether a linked file of the last snapshot was changed, so that the next one copies all files. */
     final AtomicBoolean isStale = new AtomicBoolean();
@@ -42,11 +43,18 @@ final class LiveTable {
     private Optional<OpenFiles> mappings = Optional.empty();
     private long mappingsUntilNanos;
 
-    LiveTable(TableName name, Path directory, Path realDirectory, LockGuard guard, DirectoryTablesBuilder settings) {
+    LiveTable(
+            TableName name,
+            Path directory,
+            Path realDirectory,
+            LockGuard guard,
+            Reopening reopening,
+            DirectoryTablesBuilder settings) {
         this.name = name;
         this.directory = directory;
         this.realDirectory = realDirectory;
         this.guard = guard;
+        this.reopening = reopening;
         this.settings = settings;
     }
 
@@ -86,6 +94,18 @@ final class LiveTable {
      * @param reason why the table cannot stay open, and which setting avoids that
      */
     <T> T closed(String reason, Callable<T> action) throws Exception {
+        reopening.suspendNow(name);
+        try {
+            reopening.prepare(name);
+            return closeAndRun(reason, action);
+        } catch (Exception e) {
+            throw reopening.explain(name, e);
+        } finally {
+            reopening.resume(name);
+        }
+    }
+
+    private <T> T closeAndRun(String reason, Callable<T> action) throws Exception {
         long begin = System.nanoTime();
         settings.closer.run(name);
         try {
@@ -99,8 +119,18 @@ final class LiveTable {
         }
     }
 
-    /** Tries it twice, since nobody else does it. */
     private void reopen() throws Exception {
+        try {
+            openOrRepeat();
+        } catch (Exception | Error e) {
+            reopening.afterSnapshot(name, e);
+            throw e;
+        }
+        reopening.remove(name);
+    }
+
+    /** Repeats a failed call at once, which may still save the snapshot. */
+    private void openOrRepeat() throws Exception {
         boolean interrupted = Thread.interrupted(); // Otherwise the host could use no file channel.
         try {
             settings.opener.run(name);

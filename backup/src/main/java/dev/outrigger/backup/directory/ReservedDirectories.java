@@ -1,24 +1,39 @@
 package dev.outrigger.backup.directory;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The entries of the data directory that are never tables. A restore would replace what they hold. Safe for use by many threads. */
 final class ReservedDirectories {
 
+    static final String LOST_AND_FOUND = "lost+found";
+
     private final Path root;
     private final Path realRoot;
 
+    /** The reserved directories, and the files beside them, by their real paths. */
+    private final Set<Path> directories = ConcurrentHashMap.newKeySet();
+
+    private final Set<Path> files = ConcurrentHashMap.newKeySet();
+
     // Guarded by this.
     private final Map<Path, String> unresolved = new LinkedHashMap<>();
-    private Map<String, String> reasons = Map.of("lost+found", "it belongs to the file system");
+    private Map<String, String> reasons = Map.of(LOST_AND_FOUND, "it belongs to the file system");
 
     ReservedDirectories(Path root, Path realRoot) {
         this.root = root.normalize();
@@ -28,6 +43,59 @@ final class ReservedDirectories {
     /** Does not touch the directory yet: the start must not wait for the volume of a backup root. */
     synchronized void add(String content, Path directory) {
         unresolved.put(directory.toAbsolutePath(), content);
+    }
+
+    void addFile(Path file) {
+        files.add(realPath(file.toAbsolutePath()));
+    }
+
+    /** Returns the first file in a reserved entry that neither belongs to the library nor is excluded. Never lists the backups. */
+    Optional<String> findOtherData(String name, Predicate<String> excluded) throws IOException {
+        if (name.equals(LOST_AND_FOUND) || !byName().containsKey(name)) {
+            return Optional.empty();
+        }
+        Path entry = realPath(root.resolve(name));
+        return directories.contains(entry) || !Files.isDirectory(entry)
+                ? Optional.empty()
+                : findFile(entry, "", excluded);
+    }
+
+    private Optional<String> findFile(Path directory, String prefix, Predicate<String> excluded) {
+        List<Path> entries;
+        try {
+            entries = FileTree.list(directory);
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.of(prefix + "*"); // What cannot be listed may be data, and must not fail the other tables.
+        }
+        for (Path entry : entries) {
+            String name = prefix + entry.getFileName();
+            if (!isNoData(entry) && !excluded.test(name)) {
+                Optional<String> file = Files.isDirectory(entry, NOFOLLOW_LINKS)
+                        ? findFile(entry, name + "/", excluded)
+                        : Optional.of(name);
+                if (file.isPresent()) {
+                    return file;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isNoData(Path path) {
+        if (directories.contains(path) || files.contains(path) || path.endsWith(LOST_AND_FOUND)) {
+            return true;
+        }
+        if (Files.isSymbolicLink(path)) {
+            Path target = realPath(path);
+            return directories.stream().anyMatch(directory -> directory.startsWith(target));
+        }
+        String name = String.valueOf(path.getFileName());
+        return name.startsWith(".")
+                && files.stream()
+                        .anyMatch(
+                                file -> file.resolveSibling(path.getFileName()).equals(path));
     }
 
     /** Returns why each entry is no table. */
@@ -46,6 +114,7 @@ final class ReservedDirectories {
     private void resolve(Path directory, String content, Map<String, String> found) throws IOException {
         String reason = "it holds " + content;
         Path real = realPath(directory);
+        directories.add(real);
         entriesAround(directory).forEach(name -> found.put(name, reason));
         for (Path entry : FileTree.list(root)) {
             if (Files.isSymbolicLink(entry) && real.startsWith(realPath(entry))) {

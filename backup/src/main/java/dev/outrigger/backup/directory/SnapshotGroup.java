@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.host.EmptyDirectories;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableDescription;
@@ -142,7 +143,10 @@ final class SnapshotGroup implements Closeable {
                     + " is a link or a file (expected: a directory, or a name that the setting tables leaves out)");
         }
         String reason = NO_LOCK;
-        if (settings.writeLock.isPresent()) {
+        if (table.reopening.reasonOf(table.name).isPresent()) {
+            // Files that the host cannot open must not become a good backup, which would displace older ones.
+            reason = "an earlier job had left it closed";
+        } else if (settings.writeLock.isPresent()) {
             try {
                 return take(table, links, moment, false);
             } catch (TableInUseException e) {
@@ -160,7 +164,7 @@ final class SnapshotGroup implements Closeable {
         SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, isClosed);
         List<ShardFile> files = visitor.take();
         FileNames omitted = new FileNames();
-        TableDescription description = EmptyDirectories.describe(visitor.emptyDirectories, omitted);
+        TableDescription description = EmptyDirectories.describe(visitor.emptyDirectories, omitted::add);
         List<String> warnings = new ArrayList<>();
         if (!visitor.excludedNames.isEmpty()) {
             warnings.add("table " + table.name + " is without what excluded names: " + visitor.excludedNames);

@@ -33,6 +33,9 @@ final class TableExchange {
     /** The name of the file in a restored table that contains the id of the restore. */
     static final String ORIGIN = ".outrigger-restore";
 
+    /** The name of the old table in the directory of the restore. */
+    static final String REPLACED = "replaced";
+
     private final RestoreId restore;
     private final Path table;
     private final Path staged;
@@ -49,7 +52,7 @@ final class TableExchange {
         this.restore = restore;
         this.table = table;
         this.staged = staging.resolve("shard-0");
-        this.replaced = staging.resolve("replaced");
+        this.replaced = staging.resolve(REPLACED);
         this.exchanging = staging.resolve("exchanging");
         this.done = staging.resolve("done");
         this.listener = listener;

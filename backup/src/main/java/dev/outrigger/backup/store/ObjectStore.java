@@ -153,6 +153,9 @@ public interface ObjectStore extends AutoCloseable {
         }
     }
 
+    /** Lists the objects with a prefix whose storage class can be an archive, in no order. Only {@link #status} tells whether it is one now. */
+    default void forEachArchivable(String prefix, Visitor visitor) throws IOException {}
+
     /**
      * Returns the directories or prefixes directly below this location, in no order. Leaves out those whose names no location can have.
      *

@@ -3,6 +3,7 @@ package dev.outrigger.backup.directory;
 import static dev.outrigger.backup.directory.TestHost.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.file.internal.FileTree;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,12 +95,37 @@ class KilledExchangeTest {
                 })
                 .open();
         assertThatThrownBy(() -> tables.commit(TestHost.stage(tables, "r1", ORDERS, true, NEW)))
-                .hasMessage("unknown format");
+                .hasRootCauseMessage("unknown format");
+        tables.close();
 
         assertThat(failed).isTrue();
         assertThat(tables.isInPlace(RESTORE, ORDERS)).isFalse();
         tables.abort(RESTORE, ORDERS);
         assertThat(host.contents(ORDERS)).isEqualTo(OLD);
+    }
+
+    @Test
+    void aTableThatCannotBePutBackAtOnceIsPutBackBeforeItIsOpened() throws Exception {
+        TestHost host = start("data", true);
+        AtomicBoolean failed = new AtomicBoolean();
+        List<Map<String, String>> opened = new CopyOnWriteArrayList<>();
+        try (DirectoryTables tables = DirectoryTables.builder(host.root, table -> {}, table -> {
+                    opened.add(host.contents(table));
+                    if (host.contents(table).equals(NEW)) {
+                        throw new IOException("unknown format");
+                    }
+                })
+                .stepListener(step -> {
+                    if (step.equals("move orders to shard-0") && !failed.getAndSet(true)) {
+                        throw new UncheckedIOException(new IOException("Input/output error"));
+                    }
+                })
+                .open()) {
+            assertThatThrownBy(() -> tables.commit(TestHost.stage(tables, "r1", ORDERS, true, NEW)))
+                    .hasMessageContaining("a restore has closed table orders");
+            await().until(() -> opened.size() == 2);
+        }
+        assertThat(opened).containsExactly(NEW, OLD);
     }
 
     private TestHost start(String name, boolean exists) throws Exception {
@@ -110,8 +137,7 @@ class KilledExchangeTest {
     }
 
     private static boolean restoreIsKilled(TestHost host, int step) throws Exception {
-        DirectoryTables tables = host.start(new Kill(step));
-        try {
+        try (DirectoryTables tables = host.start(new Kill(step))) {
             tables.commit(TestHost.stage(tables, "r1", ORDERS, true, NEW));
             return false;
         } catch (Killed e) {
@@ -165,6 +191,7 @@ class KilledExchangeTest {
                 .open();
         assertThatThrownBy(() -> tables.commit(TestHost.stage(tables, "r1", ORDERS, true, NEW)))
                 .isInstanceOf(Killed.class);
+        tables.close();
         host.start(step -> {});
         assertThat(host.contents(ORDERS)).containsAllEntriesOf(NEW).containsEntry("3.log", "acknowledged");
     }

@@ -35,6 +35,13 @@ public enum BuiltInReason {
             "Wait. If a restore runs and its job fails, repair what its error names, and start the restore again.",
             "the node knows that no restore is left to wait for."),
 
+    CLOSED_TABLES(
+            "gate:backup-tables",
+            "A backup or restore has closed a table that does not open again, and the node has no other open table. If it has one, only the check backup-tables fails.",
+            "the log outrigger.backup, which has the exception of the host.",
+            "Repair the cause that the log outrigger.backup names, or restore the table. The node keeps trying to open it.",
+            "the table is open, restored or dropped."),
+
     CHECK(
             "check:NAME",
             "A critical check does not pass. Its message in /ready says why.",

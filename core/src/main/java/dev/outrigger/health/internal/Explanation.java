@@ -90,6 +90,9 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
     }
 
     private static Explanation of(GateReport gate) {
+        if (BuiltInReason.CLOSED_TABLES.label().equals(GATE + gate.libraryName().orElse(""))) {
+            return new Explanation(describe(gate), BuiltInReason.CLOSED_TABLES);
+        }
         boolean restoring = BuiltInReason.RESTORING.label().equals(GATE + gate.name());
         return new Explanation(describe(gate), restoring ? BuiltInReason.RESTORING : BuiltInReason.GATE);
     }

@@ -9,22 +9,38 @@ import java.util.Optional;
  * @param hasBeenOpen whether the gate is open now or was open before
  * @param reason why the gate is closed, or was closed last; never shown to anonymous readers
  * @param progress the progress of the work that the gate waits for, while the gate is closed
+ * @param libraryName the name that the library has declared, if the gate is one of its own
  */
-public record GateReport(String name, boolean open, boolean hasBeenOpen, String reason, Optional<Progress> progress) {
+public record GateReport(
+        String name,
+        boolean open,
+        boolean hasBeenOpen,
+        String reason,
+        Optional<Progress> progress,
+        Optional<String> libraryName) {
+
+    /** Creates the report of a gate of the host. */
+    public GateReport(String name, boolean open, boolean hasBeenOpen, String reason, Optional<Progress> progress) {
+        this(name, open, hasBeenOpen, reason, progress, Optional.empty());
+    }
+
+    GateReport ofLibrary(String declaredName) {
+        return new GateReport(name, open, hasBeenOpen, reason, progress, Optional.of(declaredName));
+    }
 
     GateReport opened() {
-        return new GateReport(name, true, true, reason, Optional.empty());
+        return new GateReport(name, true, true, reason, Optional.empty(), libraryName);
     }
 
     GateReport closed(String newReason) {
-        return new GateReport(name, false, hasBeenOpen, newReason, Optional.empty());
+        return new GateReport(name, false, hasBeenOpen, newReason, Optional.empty(), libraryName);
     }
 
     GateReport named(String newName) {
-        return new GateReport(newName, open, hasBeenOpen, reason, progress);
+        return new GateReport(newName, open, hasBeenOpen, reason, progress, libraryName);
     }
 
     GateReport withProgress(Progress newProgress) {
-        return new GateReport(name, open, hasBeenOpen, reason, Optional.of(newProgress));
+        return new GateReport(name, open, hasBeenOpen, reason, Optional.of(newProgress), libraryName);
     }
 }

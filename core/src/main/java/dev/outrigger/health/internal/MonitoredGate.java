@@ -10,8 +10,6 @@ public final class MonitoredGate implements ReadinessGate {
     /** The name that the gate was created with. A gate of the library may get another one. */
     private final String declaredName;
 
-    private volatile boolean ofLibrary;
-
     /** Written while holding the lock of this gate, read without it. */
     private volatile GateReport state;
 
@@ -68,12 +66,12 @@ public final class MonitoredGate implements ReadinessGate {
     }
 
     /** Says that the library has chosen the name, so that it gives way to a gate of the host with that name. */
-    public void markAsLibraryGate() {
-        ofLibrary = true;
+    public synchronized void markAsLibraryGate() {
+        state = state.ofLibrary(declaredName);
     }
 
     boolean isLibraryGate() {
-        return ofLibrary;
+        return state.libraryName().isPresent();
     }
 
     String declaredName() {

@@ -52,4 +52,18 @@ public final class OpenLayouts implements TableLayout {
         }
         return Optional.empty();
     }
+
+    @Override
+    public void reserveFile(Path file) {
+        all().forEach(layout -> layout.reserveFile(file));
+    }
+
+    /** Leaves out those of other nodes in this process. */
+    @Override
+    public List<ClosedTables> closedTables() {
+        return all().stream()
+                .flatMap(layout -> layout.closedTables().stream())
+                .filter(ClosedTables::isUnused)
+                .toList();
+    }
 }

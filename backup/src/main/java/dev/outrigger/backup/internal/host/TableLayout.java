@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.host;
 
+import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.backup.store.FileLocation;
@@ -24,6 +25,9 @@ public interface TableLayout {
      * @throws IllegalArgumentException if the host has declared a table that contains the directory
      */
     default void reserve(String content, Path directory) throws IOException {}
+
+    /** Says that a file beside the reserved directories is no data of the host. Neither are the hidden files beside it. */
+    default void reserveFile(Path file) {}
 
     /** Returns the table that contains a location. That can be, since a root may contain the tables. The table may not exist yet. */
     default Optional<TableName> tableAround(Location location) throws IOException {
@@ -57,6 +61,21 @@ public interface TableLayout {
 
     /** Names what a snapshot leaves out, and what would prevent its restore. */
     default List<String> warnings(TableSnapshot snapshot) throws IOException {
+        return List.of();
+    }
+
+    /** Names what a restore would remove with a table, although backups leave it out. */
+    default Optional<String> wouldRemove(TableName table) throws IOException {
+        return Optional.empty();
+    }
+
+    /** Names what backups leave out of a table that a restore has replaced, until that table is dropped. */
+    default Optional<String> removes(RestoreId restore, TableName table) throws IOException {
+        return Optional.empty();
+    }
+
+    /** Returns the closed tables of each data directory, for the node to watch. */
+    default List<ClosedTables> closedTables() {
         return List.of();
     }
 }

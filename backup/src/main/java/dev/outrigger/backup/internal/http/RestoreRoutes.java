@@ -63,7 +63,8 @@ public final class RestoreRoutes {
             .requestBody(REQUEST)
             .details(
                     "A dry run also reports which tables the restore would replace on this node, the size of the download, and the"
-                            + " estimated duration. In a cluster, warnings name the members that the restore would wait for.")
+                            + " estimated duration. In a cluster, warnings name the members that the restore would wait for."
+                            + " Warnings also name the files that go with a replaced table although backups leave them out.")
             .responses(200, "The dry run found no problem.", Response.JSON, OUTCOME)
             .responses(202, "The job is accepted.", Response.JSON, OUTCOME)
             .error(400, DestructiveRequest.REFUSED + " Also if a table is not in the backup.")
@@ -111,7 +112,11 @@ public final class RestoreRoutes {
         Task job = submitted.job();
         return jobResponse.accepted(
                 job,
-                BackupJson.restore(Optional.of(job.id()), submitted.tables(), "triggered", checked::writeWarnings));
+                BackupJson.restore(
+                        Optional.of(job.id()),
+                        submitted.tables(),
+                        "triggered",
+                        checked.withWarnings(submitted.warnings())::writeWarnings));
     }
 
     private Response dryRun(RestoreRequest restore, DryRun depth, DestructiveRequest checked) throws Exception {

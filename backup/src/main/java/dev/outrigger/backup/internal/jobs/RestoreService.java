@@ -14,6 +14,7 @@ import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,8 +63,9 @@ public final class RestoreService {
      *
      * @param job that runs it
      * @param tables what the restore will do with each table
+     * @param warnings for people
      */
-    public record SubmittedRestore(Task job, List<RestoredTable> tables) {}
+    public record SubmittedRestore(Task job, List<RestoredTable> tables, List<String> warnings) {}
 
     /** Submits a restore. Only one is checked and stored at a time, so that two restores cannot plan the same table. */
     public synchronized SubmittedRestore submit(RestoreRequest request) throws Exception {
@@ -74,9 +76,10 @@ public final class RestoreService {
             RestoreRequest stored = requireBackup(request, repository);
             services.protection().begin(repository, stored.backup(), restore, Optional.empty());
             try {
-                RestorePlan plan = new RestorePlanner(services.restore(), repository, coordinator)
-                        .plan(restore, stored, DryRun.METADATA);
-                return new SubmittedRestore(coordinator.submit(plan), plan.outcome());
+                RestorePlanner planner = new RestorePlanner(services.restore(), repository, coordinator);
+                RestorePlan plan = planner.plan(restore, stored, DryRun.METADATA);
+                List<String> warnings = planner.warnings(plan);
+                return new SubmittedRestore(coordinator.submit(plan), plan.outcome(), warnings);
             } catch (Exception e) {
                 services.protection().end(stored.location().toString(), stored.backup(), restore, List.of());
                 throw e;
@@ -95,13 +98,12 @@ public final class RestoreService {
             RestorePlan plan = planner.plan(newId(), stored, depth);
             RestorePreview preview = planner.preview(stored, plan);
             Optional<String> wait = coordinator.whyWait(plan);
-            return wait.isPresent()
-                    ? new CheckedRestore(
-                            preview, Optional.empty(), List.of("The restore would wait for " + wait.get() + "."))
-                    : new CheckedRestore(
-                            preview,
-                            services.metrics().at(request.location()).estimateRestore(preview.restoredBytes()),
-                            List.of());
+            List<String> warnings = new ArrayList<>(planner.warnings(plan));
+            wait.ifPresent(members -> warnings.add("The restore would wait for " + members + "."));
+            Optional<Duration> estimate = wait.isPresent()
+                    ? Optional.empty()
+                    : services.metrics().at(request.location()).estimateRestore(preview.restoredBytes());
+            return new CheckedRestore(preview, estimate, warnings);
         }
     }
 

@@ -32,6 +32,7 @@ public abstract class RestoreTask extends JobAttempt {
 
     protected final RestoreId restore;
     protected final RestorePlans plans;
+    protected final RestoreWarnings warnings;
 
     /** What this attempt has recorded. The task that it began with does not show it. */
     private Optional<Ending> recorded = Optional.empty();
@@ -42,6 +43,7 @@ public abstract class RestoreTask extends JobAttempt {
         super(services, control);
         this.restore = new RestoreId(control.task().payload());
         this.plans = services.plans();
+        this.warnings = new RestoreWarnings(control);
     }
 
     /** Records a job for a restore whose plan is stored. */
@@ -77,8 +79,9 @@ public abstract class RestoreTask extends JobAttempt {
                         Optional.of(control.task().id()),
                         tables,
                         outcome.label(),
-                        json -> json.field("backup_id", plan.backup().clientId())
-                                .field("location", plan.location())),
+                        json -> warnings.write(
+                                json.field("backup_id", plan.backup().clientId())
+                                        .field("location", plan.location()))),
                 UTF_8);
         control.save(SavedOutcome.ended(document));
         Ending ending = new Ending(outcome, document);

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 public final class ReplacementFile {
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final String NAME = "replacement.json";
+    public static final String NAME = "replacement.json";
     private static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private final Path file;

@@ -101,6 +101,10 @@ public final class BackupRepository implements AutoCloseable {
         return new PieceStore(store, signer);
     }
 
+    public ArchivedPieces archivedPieces() throws IOException {
+        return new ArchivedPieces(store.pieces(), pieces());
+    }
+
     public DataFiles files() {
         return files;
     }

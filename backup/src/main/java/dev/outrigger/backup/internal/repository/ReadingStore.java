@@ -66,6 +66,11 @@ public abstract class ReadingStore implements ObjectStore {
     }
 
     @Override
+    public void forEachArchivable(String prefix, Visitor visitor) throws IOException {
+        store.forEachArchivable(prefix, visitor);
+    }
+
+    @Override
     public List<Location> children(int limit) throws IOException {
         return store.children(limit);
     }

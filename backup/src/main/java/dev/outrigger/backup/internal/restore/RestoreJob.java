@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.restore;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * A restore on a node that is not in a cluster: it has all shards, and decides alone.
@@ -32,9 +34,20 @@ public final class RestoreJob {
     private final RestorePlans plans;
     private final MemberRestore member;
     private final RestoreId restore;
+    private final Consumer<String> warnings;
 
     /** Creates a job for a restore whose plan is stored. */
     public RestoreJob(RestoreContext context, RestoreId restore, BackupRepository.Opener repositories) {
+        this(context, restore, repositories, warning -> {});
+    }
+
+    /** @param warnings receives what the result should say; a later attempt may repeat it */
+    public RestoreJob(
+            RestoreContext context,
+            RestoreId restore,
+            BackupRepository.Opener repositories,
+            Consumer<String> warnings) {
+        this.warnings = warnings;
         this.context = context;
         this.restore = restore;
         this.plans = new RestorePlans(context.plans());
@@ -121,11 +134,24 @@ public final class RestoreJob {
     }
 
     private void drop(Staging key) {
+        reportRemoved(key);
         try {
             context.target().drop(restore, key.table());
         } catch (Exception e) {
             // The table is live. The next start finds the rest, because it belongs to no plan.
             LOG.warn("Restore {}: the replaced files of table {} could not be removed", restore, key.table(), e);
+        }
+    }
+
+    private void reportRemoved(Staging key) {
+        try {
+            TableLayout.of(context.target()).removes(restore, key.table()).ifPresent(warning -> {
+                LOG.warn("Restore {}: {}", restore, warning);
+                warnings.accept(warning);
+            });
+        } catch (IOException | RuntimeException e) {
+            // The disk may be full until the replaced table is dropped.
+            LOG.warn("Restore {}: what is removed with table {} could not be recorded", restore, key.table(), e);
         }
     }
 

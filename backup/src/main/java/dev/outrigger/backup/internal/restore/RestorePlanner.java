@@ -30,11 +30,15 @@ import java.util.stream.Collectors;
 /** Plans restores. Checks the backup and all conflicts with existing tables before anything is changed. Used by one thread. */
 public final class RestorePlanner {
 
+    /** The number of tables with a warning of their own, since answers and the records of jobs are bounded. */
+    public static final int MAX_REMOVALS = 20;
+
     private final RestoreContext context;
     private final BackupRepository repository;
 
     private final LocalShards localShards;
     private final TableLayout layout;
+    private Optional<String> uncheckedPieces = Optional.empty();
 
     /**
      * Creates a planner for a member of a cluster.
@@ -109,6 +113,23 @@ public final class RestorePlanner {
                 RestorePlan.SINGLE_NODE,
                 false,
                 tables);
+    }
+
+    /** Returns what an operator should know about the restore that {@link #plan} has returned last. */
+    public List<String> warnings(RestorePlan plan) throws IOException {
+        List<String> removals = new ArrayList<>();
+        for (PlannedTable table : plan.tables()) {
+            if (table.state() == TableState.STAGING) {
+                layout.wouldRemove(table.target()).ifPresent(removals::add);
+            }
+        }
+        List<String> warnings = new ArrayList<>(removals.subList(0, Math.min(MAX_REMOVALS, removals.size())));
+        if (removals.size() > MAX_REMOVALS) {
+            warnings.add(removals.size()
+                    + " tables in all have what backups leave out; a dry run with table_names names it");
+        }
+        uncheckedPieces.ifPresent(warnings::add);
+        return warnings;
     }
 
     /** Tells what a restore that was planned with {@link #plan} would do here. */
@@ -260,6 +281,7 @@ public final class RestorePlanner {
         if (damage.isPresent()) {
             throw damaged(request, damage.get().shard().file(), damage.get().reason());
         }
+        uncheckedPieces = repository.archivedPieces().requireNone(series, shards, context.parallelShards());
     }
 
     private void requireMetadata(RestoreRequest request, ManifestTable table)

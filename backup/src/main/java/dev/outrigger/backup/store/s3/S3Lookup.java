@@ -14,6 +14,11 @@ record S3Lookup(S3Bucket bucket, ObjectName name) {
     private static final Set<String> ARCHIVE_CLASSES = Set.of("GLACIER", "DEEP_ARCHIVE");
     private static final int EMPTY_OBJECT = 416;
 
+    /** Tells whether objects of a storage class can be archived. A listing does not show the tier of Intelligent-Tiering. */
+    static boolean isArchivable(String storageClass) {
+        return ARCHIVE_CLASSES.contains(storageClass) || storageClass.equals("INTELLIGENT_TIERING");
+    }
+
     /** Reads the metadata, if the object exists. */
     Optional<HeadObjectResponse> head() throws IOException {
         try {

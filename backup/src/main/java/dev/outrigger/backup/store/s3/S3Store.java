@@ -160,6 +160,20 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
+    public void forEachArchivable(String prefix, Visitor visitor) throws IOException {
+        ListRequest request = new ListRequest(prefix, "", 1_000);
+        S3Pages pages = new S3Pages(bucket, request);
+        while (pages.hasNext()) {
+            for (S3Object object : pages.next()) {
+                Optional<ObjectName> name = request.match(bucket.nameOf(object.key()));
+                if (name.isPresent() && S3Lookup.isArchivable(String.valueOf(object.storageClassAsString()))) {
+                    visitor.visit(bucket.toStoredObject(name.get(), object.size(), object.eTag()));
+                }
+            }
+        }
+    }
+
+    @Override
     public List<Location> children(int limit) throws IOException {
         S3Pages pages = new S3Pages(bucket, new ListRequest("", "", 1));
         Set<Location> children = new HashSet<>();

@@ -390,6 +390,11 @@ public final class FakeS3 implements AutoCloseable {
                                         tag("Key", key)
                                                 + tag("Size", objects.get(key).content().length)
                                                 + tag(
+                                                        "StorageClass",
+                                                        objects.get(key)
+                                                                .headers()
+                                                                .getOrDefault(STORAGE_CLASS, "STANDARD"))
+                                                + tag(
                                                         "ETag",
                                                         objects.get(key)
                                                                 .headers()

@@ -1,6 +1,9 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.verify.BackupPart;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
@@ -65,9 +68,26 @@ final class ExtractCommand extends LocationCommand {
         Optional<String> path = Optional.ofNullable(file).map(typed -> typed.replaceFirst("^(\\.?/)+", ""));
         Reading reading = new Reading(at, backup, parts);
         try (Extraction extraction = Extraction.begin(directory, parts, path, output)) {
+            if (selection.isShard()
+                    && path.isEmpty()
+                    && Extraction.canBeDirectory(parts.get(0).table())) {
+                metadata(at, parts.get(0).table(), output).ifPresent(extraction::describe);
+            }
             reading.inParallel(extraction, invocation);
             reading.requireIntact(output);
             extraction.complete();
+        }
+    }
+
+    /** A shard alone is the way to save the files of a table whose metadata is lost, so that is no failure. */
+    private static Optional<TableMetadata> metadata(OpenLocation at, ManifestTable table, Output output)
+            throws IOException {
+        try {
+            return Optional.of(at.repository().files().metadata(table));
+        } catch (BadManifestException | StoreException e) {
+            output.note("Empty directories may be missing: the metadata of the table lists them, and cannot be read."
+                    + " verify --table tells why.");
+            return Optional.empty();
         }
     }
 }

@@ -3,12 +3,14 @@ package dev.outrigger.backup.tool;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
+import dev.outrigger.backup.internal.host.EmptyDirectories;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.verify.BackupPart;
 import dev.outrigger.backup.internal.verify.PartReceiver;
+import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -53,6 +55,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
     private final Map<TableName, Integer> missingParts = new HashMap<>();
     private final Set<TableName> begunTables = new HashSet<>();
     private final Set<Path> begunShards = new HashSet<>();
+    private final Map<TableName, TableDescription> descriptions = new HashMap<>();
     private int wholeShards;
     private boolean complete;
 
@@ -121,6 +124,17 @@ final class Extraction implements PartReceiver, AutoCloseable {
     @Override
     public void metadata(TableMetadata metadata) throws IOException {
         DurableFile.write(beginTable(metadata.name()).resolve(METADATA), metadata.encode());
+        describe(metadata);
+    }
+
+    /** Keeps the description of a table, which lists its empty directories, until its shard is there. */
+    synchronized void describe(TableMetadata metadata) {
+        descriptions.put(metadata.name(), metadata.description());
+    }
+
+    /** Tells whether a table can be one of {@code DirectoryTables}. Only those have empty directories. */
+    static boolean canBeDirectory(ManifestTable table) {
+        return table.shardIds().equals(Set.of(0));
     }
 
     @Override
@@ -164,10 +178,20 @@ final class Extraction implements PartReceiver, AutoCloseable {
             wholeShards++;
         }
         TableName table = part.table().name();
-        if (missingParts.merge(table, -1, Integer::sum) == 0) {
-            DurableFile.forceDirectory(tableDirectory(table, INCOMPLETE));
-            Files.move(tableDirectory(table, INCOMPLETE), tableDirectory(table, ""));
+        if (missingParts.getOrDefault(table, 0) == 1) {
+            completeTable(part.table());
         }
+        missingParts.merge(table, -1, Integer::sum);
+    }
+
+    private void completeTable(ManifestTable table) throws IOException {
+        Path staged = tableDirectory(table.name(), INCOMPLETE);
+        TableDescription description = descriptions.remove(table.name());
+        if (description != null && canBeDirectory(table)) {
+            EmptyDirectories.create(description, staged.resolve("0"));
+        }
+        DurableFile.forceDirectory(staged);
+        Files.move(staged, tableDirectory(table.name(), ""));
     }
 
     /** Removes the marker and reports the result. Called when all parts were found intact. */

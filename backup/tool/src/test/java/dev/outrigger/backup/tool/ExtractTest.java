@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -120,5 +121,43 @@ class ExtractTest extends ToolTestBase {
         run("extract backups b1 --to out")
                 .failed(ExitCode.TARGET, "cannot be written", "says nothing about the backup");
         assertThat(tree("out")).isEmpty();
+    }
+
+    @Test
+    void emptyDirectoriesAreExtractedWithATableAndWithItsShard() throws Exception {
+        backUpWithEmptyDirectory("paging/queue");
+
+        run("extract backups b1 --to all").succeeded();
+        run("extract backups b1 --to shard --table mq --shard 0").succeeded();
+        run("extract backups b1 --to file --table mq --shard 0 --file a.txt").succeeded();
+
+        assertThat(tree("all/mq/0")).containsExactly("a.txt", "paging/queue", "sub/b.txt");
+        assertThat(tree("shard")).containsExactly("mq/0/a.txt", "mq/0/paging/queue", "mq/0/sub/b.txt");
+        assertThat(tree("file")).containsExactly("a.txt");
+    }
+
+    @Test
+    void aShardWithoutMetadataIsExtractedWithANote() throws Exception {
+        backUpWithEmptyDirectory("paging");
+        Files.delete(home.resolve("backups/mq-b1-metadata.json"));
+
+        assertThat(run("extract backups b1 --to out --table mq --shard 0")
+                        .succeeded()
+                        .out())
+                .contains("Empty directories may be missing");
+    }
+
+    @Test
+    void noEmptyDirectoryLeavesItsTable() throws Exception {
+        backUpWithEmptyDirectory("../../../outside");
+
+        run("extract backups b1 --to out").failed(ExitCode.TARGET, "one within the table");
+        assertThat(home.resolve("outside")).doesNotExist();
+        assertThat(home.resolve("out/mq")).doesNotExist();
+    }
+
+    private void backUpWithEmptyDirectory(String name) throws Exception {
+        backups.description = new TableDescription("", "{\"empty_directories\":[\"" + name + "\"]}", "null", "null");
+        backups.backup("b1", backups.table("b1", "mq", 1));
     }
 }

@@ -64,6 +64,7 @@ final class TestBackups {
     String location = "file:///var/backups";
     Optional<Instant> lockedUntil = Optional.empty();
     String product = "notes";
+    TableDescription description = TableDescription.NONE;
 
     private Instant time = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -109,7 +110,7 @@ final class TestBackups {
             }
             described.add(shard);
         }
-        byte[] metadata = recipients.encrypted(new TableMetadata(table, TableDescription.NONE, described).encode());
+        byte[] metadata = recipients.encrypted(new TableMetadata(table, description, described).encode());
         Files.write(directory.resolve(names.metadata(table).value()), metadata);
         return ManifestTable.completed(
                 table,

@@ -51,6 +51,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,6 +109,36 @@ class BackupGuidesTest {
         }
         assertThat(file).hasContent("Ada");
         assertThat(actions).containsExactly("close users", "open users", "close users", "open users");
+    }
+
+    @Test
+    void aDirectoryThatDoesNotOpenKeepsTheNodeUnreadyUntilItDoes() throws Exception {
+        Path data = directory.resolve("data");
+        Files.writeString(Files.createDirectories(data.resolve("users")).resolve("rows"), "Ada");
+        AtomicBoolean failing = new AtomicBoolean();
+        TableAction close = table -> {};
+        TableAction open = table -> {
+            if (failing.get()) {
+                throw new IOException("Address already in use");
+            }
+        };
+        try (Started sidecar = new Started(
+                call("directories", OpsSidecar.class, "NodeWithDirectories.start", data, close, open, location, 0))) {
+            AdminClient client = sidecar.client();
+            backUp(client, "first", "");
+            failing.set(true);
+            client.send("POST", "/api/v1/backup", request("second", ""));
+
+            assertThat(client.get("/ready").statusCode()).isEqualTo(503);
+            assertThat(client.get("/api/v1/status").body())
+                    .contains("gate:backup-tables", "a backup has closed table users", "restore the table");
+            String overwrite = request("first", ",\"restore_mode\":\"overwrite\"");
+            assertThat(client.send("POST", "/api/v1/restore", overwrite).statusCode())
+                    .isEqualTo(202);
+            await().until(() -> client.get("/api/v1/jobs?type=restore").body().contains("has closed table users"));
+            failing.set(false);
+            await().until(() -> client.get("/ready").statusCode() == 200);
+        }
     }
 
     @Test

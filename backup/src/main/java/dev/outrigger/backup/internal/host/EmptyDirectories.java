@@ -1,9 +1,8 @@
-package dev.outrigger.backup.directory;
+package dev.outrigger.backup.internal.host;
 
 import static dev.outrigger.backup.internal.host.TableException.quoted;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.file.internal.DurableFile;
@@ -13,9 +12,10 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Some engines do not start without their empty directories. An archive has only files, so the schema of the table lists them. */
-final class EmptyDirectories {
+public final class EmptyDirectories {
 
     /** So that the metadata of the table stays below its limit, whatever the characters are. */
     private static final int MAX_CHARACTERS = 2 << 20;
@@ -24,8 +24,12 @@ final class EmptyDirectories {
 
     private EmptyDirectories() {}
 
-    /** @param omitted receives the directories for which there is no room */
-    static TableDescription describe(List<String> directories, FileNames omitted) {
+    /**
+     * Returns the description of a table with these directories.
+     *
+     * @param omitted receives the directories for which there is no room
+     */
+    public static TableDescription describe(List<String> directories, Consumer<String> omitted) {
         if (directories.isEmpty()) {
             return TableDescription.NONE;
         }
@@ -36,7 +40,7 @@ final class EmptyDirectories {
             if (characters <= MAX_CHARACTERS) {
                 fitting++;
             } else {
-                omitted.add(directory);
+                omitted.accept(directory);
             }
         }
         List<String> listed = directories.subList(0, fitting);
@@ -45,12 +49,17 @@ final class EmptyDirectories {
     }
 
     /** Creates them in a staged table, if they do not exist. */
-    static void create(StagedTable staged) throws IOException {
-        String schema = staged.description().schema();
+    public static void create(StagedTable staged) throws IOException {
+        create(staged.description(), staged.shards().get(0).directory());
+    }
+
+    /** Creates them in the directory of the only shard of a table, if they do not exist. */
+    public static void create(TableDescription description, Path shard) throws IOException {
+        String schema = description.schema();
         if (!schema.startsWith("{\"" + FIELD + "\"")) {
             return; // The backup can also be that of another source.
         }
-        Path table = staged.shards().get(0).directory().normalize();
+        Path table = shard.normalize();
         byte[] json = schema.getBytes(UTF_8);
         for (String name :
                 JsonReader.object(json, json.length).optionalStrings(FIELD).orElse(List.of())) {
@@ -67,7 +76,9 @@ final class EmptyDirectories {
             return directory;
         } catch (InvalidPathException e) {
             throw new TableException(
-                    "directory: " + quoted(name) + " (expected: " + FileNames.LOCALE_REMEDY + " it)", e);
+                    "directory: " + quoted(name)
+                            + " (expected: a name in the locale of the process; start it with LC_ALL=C.UTF-8)",
+                    e);
         }
     }
 }
