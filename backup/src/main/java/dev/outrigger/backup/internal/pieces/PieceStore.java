@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.pieces;
 
+import org.jspecify.annotations.Nullable;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.encryption.Recipients;
@@ -182,16 +183,13 @@ public final class PieceStore {
         try {
             return StoredFile.of(store, piece).open();
         } catch (ArchivedObjectsException e) {
-            // To name them all would take a request for each piece.
-            throw new StoreException(
-                    StoreException.Kind.ARCHIVED,
-                    "InvalidObjectState (expected: pieces that can be read). Thaw the objects " + ObjectStore.PIECES
-                            + "/" + PieceName.prefix(piece.name().series())
-                            + "* with RestoreObject, and wait until that is done",
-                    piece.name(),
-                    e);
-        }
-    }
+            throw archived(piece.name().series(), e); } }
+
+/** Returns the failure for a series with archived pieces. To name them all would take a request for each piece. */
+public static StoreException archived(SeriesId series, @Nullable Throwable cause) {
+ return new StoreException(StoreException.Kind.ARCHIVED, "InvalidObjectState (expected: pieces that can be read). Thaw the objects " + ObjectStore.PIECES
+ + "/" + PieceName.prefix(series) + "* with RestoreObject, and wait until that is done", "series " + series, cause);
+}
 
     ObjectSink create(PieceName name, long maxBytes) throws IOException {
         return store.create(name.file(), maxBytes);

@@ -51,10 +51,7 @@ public final class ArchivedPieces {
         if (BackupRepository.requestThreads("lookup", parallelShards)
                 .runIo(requests)
                 .contains(true)) {
-            throw new StoreException(
-                    StoreException.Kind.ARCHIVED,
-                    "InvalidObjectState (expected: pieces that can be read). Thaw the objects " + ObjectStore.PIECES
-                            + "/" + PieceName.prefix(series) + "* with RestoreObject, and wait until that is done");
+            throw PieceStore.archived(series, null);
         }
         return candidates <= MAX_ASKED
                 ? Optional.empty()
