@@ -23,6 +23,7 @@ final class BackupKeys {
     Optional<SigningKey> signingKey = Optional.empty();
     final List<SigningKey> alsoAccepted = new ArrayList<>();
     boolean unsignedAccepted;
+    boolean clearAllowed;
     Recipients recipients = Recipients.NONE;
     Optional<Supplier<SecretValue>> keyFile = Optional.empty();
 
@@ -67,6 +68,9 @@ final class BackupKeys {
                 keyFile.map(supplier -> new HostIdentities(supplier).require()).orElse(Identities.NONE);
         if (recipients.encrypt()) {
             log(identities);
+        }
+        if (clearAllowed) {
+            LOG.info("backup-allow-clear is set, so forgotten recipients do not stop a backup in clear");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.jobs.NodePredecessors;
+import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.http.BackupOverview;
 import dev.outrigger.backup.internal.http.BackupRoutes;
 import dev.outrigger.backup.internal.http.CatalogRoutes;
@@ -180,7 +182,7 @@ public final class Backups implements Extension, AutoCloseable {
                 new BackupHistory(this::jobs, topology::writesTo),
                 () -> !startedByHost || started);
         this.upkeepCheck = new UpkeepCheck(services, maintenance, () -> started);
-        addTaskTypes(settings.taskOptions);
+        addTaskTypes(settings.taskOptions, settings.keys.clearAllowed);
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
         closedTables.start();
@@ -194,13 +196,17 @@ public final class Backups implements Extension, AutoCloseable {
         return topology.otherMembers().ask();
     }
 
-    private void addTaskTypes(TaskOptions options) {
+    private void addTaskTypes(TaskOptions options, boolean clearAllowed) {
+        Optional<ClearTextGuard> guard = clearAllowed
+                ? Optional.empty()
+                : Optional.of(new ClearTextGuard(new NodePredecessors(search, queue), services.repositories()));
         TaskHandler backup = task -> new BackupTask(
                         services,
                         new TaskControl(task, topology.backupTransfers()),
                         topology.tableWriter(),
                         waitingBackups,
-                        maintenance)
+                        maintenance,
+                        guard)
                 .run();
         TaskHandler verify = task -> new VerifyTask(services, task, scheduler::scheduleRepair).run();
         queue.addType(BackupTask.TYPE, options.withCleanupOnCancel(), backup);

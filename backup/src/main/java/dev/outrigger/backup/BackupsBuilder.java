@@ -161,6 +161,7 @@ public final class BackupsBuilder {
         settings.ifListed(Setting.BACKUP_ROOTS, locations -> replace(roots, locations));
         settings.ifListed(Setting.BACKUP_ONLY_READ, locations -> replace(onlyRead, locations));
         settings.ifSet(Setting.ALLOW_UNCONDITIONAL_STORE, word -> unconditionalAllowed = OperatorS3Settings.flag(word));
+        settings.ifSet(Setting.BACKUP_ALLOW_CLEAR, word -> keys.clearAllowed = OperatorS3Settings.flag(word));
         OperatorS3Settings operator = new OperatorS3Settings(settings);
         s3 = operator.replace(s3);
         operatorS3.add(0, operator);
@@ -249,6 +250,20 @@ public final class BackupsBuilder {
      */
     public BackupsBuilder encryptTo(String... recipients) {
         keys.recipients = Recipients.parse(recipients);
+        return this;
+    }
+
+    /**
+     * Lets a node without {@linkplain #encryptTo recipients} back up in clear where encryption was in use. Use this to
+     * end encryption on purpose, and only until each location has a backup in clear. It has no effect on a node with
+     * recipients. Operators set it with {@code backup-allow-clear}.
+     *
+     * <p>Default: such a node refuses a backup if another member has recipients, if the backup was begun with some, or
+     * if the newest backup of its {@link #writer(String) writer} at the location is encrypted. If the writer has none
+     * there, the node refuses if its replacement note names an encrypted backup, or if it has just restored one.
+     */
+    public BackupsBuilder allowClear() {
+        keys.clearAllowed = true;
         return this;
     }
 
@@ -428,7 +443,8 @@ public final class BackupsBuilder {
             return (services, latest) -> new SingleNode(services);
         }
         PeerClient client = peerClient.orElseGet(() -> new PeerHttpClient(peers));
-        return new ClusterMember.Factory(new Membership(placement.get(), peers, client, pollInterval, steadyClock()));
+        return new ClusterMember.Factory(
+                new Membership(placement.get(), peers, client, pollInterval, steadyClock(), keys.recipients.encrypt()));
     }
 
     /** Returns a clock that nobody can set: leases, deadlines and backoffs depend on it. */

@@ -71,7 +71,7 @@ class EncryptedClusterTest {
 
     @Test
     void aMemberWithRecipientsWritesNothingInClear() throws Exception {
-        assertThatTheThirdRefuses(start(builder -> builder, encryptingTo(ONLINE)));
+        assertThatTheThirdRefuses(start(BackupsBuilder::allowClear, encryptingTo(ONLINE)));
     }
 
     private void assertThatTheThirdRefuses(TestCluster.Node first) throws IOException {

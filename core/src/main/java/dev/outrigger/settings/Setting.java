@@ -49,7 +49,9 @@ public enum Setting {
     S3_KMS_KEY("the ARN of a key"),
 
     /** The storage class of archives. */
-    S3_STORAGE_CLASS("a name such as STANDARD_IA");
+    S3_STORAGE_CLASS("a name such as STANDARD_IA"),
+    /** Whether a node without recipients backs up in clear where encryption was in use. */
+    BACKUP_ALLOW_CLEAR("true or false");
 
     private final String expected;
 

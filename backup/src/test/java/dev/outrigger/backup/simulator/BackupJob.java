@@ -51,19 +51,21 @@ final class BackupJob extends SimulatedJob {
         BackupAttempt attempt = new BackupAttempt(
                 process,
                 node.writer.isCluster()
-                        ? ClusterTableBackup.writer(new SimulatedMembers(simulation, node.writer))
+                        ? ClusterTableBackup.writer(new SimulatedMembers(simulation, node))
                         : new LocalTableWriter(),
                 request,
                 keys.repository(store),
                 new StoreCapabilities(true, true),
                 id,
                 control());
+        simulation.lostRecipients().guard(this, store).ifPresent(attempt::guardBy);
         return last ? attempt::abort : () -> attempt.run(snapshots);
     }
 
     /** The lock may have complete tables now, which a process with other recipients or another policy must not use. */
     @Override
     void begin(String phase) {
+        simulation.lostRecipients().writes(this);
         if (phase.equals("committing")) {
             simulation.mayKillForOtherSettings();
         }

@@ -119,6 +119,9 @@ final class Disturbances {
 
     /** Changes the keys of a node, and mostly those of the other nodes of its writer with them. */
     private void changeKeys(SimulatedNode node) {
+        if (simulation.lostRecipients().mayRestart(node)) {
+            return;
+        }
         List<SimulatedNode> changed = withOthers(node);
         simulation.keys().change(changed);
         simulation.occur(Fault.CHANGED_KEYS, changed + " " + changed.get(0).keys);

@@ -57,6 +57,8 @@ enum Fault {
     CANCELED_JOB,
     /** Some nodes get other recipients, other private keys or another signing key, or encryption is switched on or off. */
     CHANGED_KEYS,
+    /** A node or a member restarts without its recipients, by mistake. */
+    LOST_RECIPIENTS,
     /** The clock of a node, or of the store, jumps by up to a year in either direction. */
     CLOCK_JUMP;
 

@@ -8,6 +8,8 @@ import dev.outrigger.backup.internal.cluster.ShardBackupResult;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.MemberEncryption;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -34,6 +36,7 @@ final class SimulatedMembers implements MemberClient {
 
     private final Simulation simulation;
     private final SimulatedWriter cluster;
+    private final SimulatedNode coordinator;
     private final Map<String, Request> requests = new HashMap<>();
     private Instant now = Instant.EPOCH;
 
@@ -48,9 +51,10 @@ final class SimulatedMembers implements MemberClient {
         }
     }
 
-    SimulatedMembers(Simulation simulation, SimulatedWriter cluster) {
+    SimulatedMembers(Simulation simulation, SimulatedNode coordinator) {
         this.simulation = simulation;
-        this.cluster = cluster;
+        this.cluster = coordinator.writer;
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -145,6 +149,24 @@ final class SimulatedMembers implements MemberClient {
             }
             return known.result.<Progress>map(Done::new).orElseGet(() -> new Failed(known.process.state()));
         });
+    }
+
+    @Override
+    public List<MemberEncryption> encryption(BackupRequest request) {
+        return simulation.members(cluster).stream()
+                .filter(node -> node != coordinator)
+                .flatMap(node -> ask(node).stream())
+                .toList();
+    }
+
+    private Optional<MemberEncryption> ask(SimulatedNode node) {
+        try {
+            boolean hasRecipients =
+                    simulation.call("ask " + node, () -> !node.keys.recipients().isEmpty());
+            return Optional.of(new MemberEncryption(new NodeAddress(node.id), hasRecipients, Optional.empty()));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** Does nothing, as if the request was lost. */

@@ -48,6 +48,7 @@ final class Simulation {
     private final boolean hasIncrements;
     private final Disturbances disturbances;
     private final Overtaking overtaking;
+    private final LostRecipients lostRecipients;
     private final Coverage coverage = new Coverage();
     private final Checks checks;
     private final Fault.Counts faults = new Fault.Counts();
@@ -75,6 +76,7 @@ final class Simulation {
         this.actions = new SimulatedActions(choices, place, checks, this);
         this.disturbances = new Disturbances(choices, this, place, checks, storeClock, storeFaults);
         this.overtaking = new Overtaking(choices, this, actions, checks);
+        this.lostRecipients = new LostRecipients(choices, this, checks);
         place.setClock(storeClock);
         if (choices.oneIn(2)) {
             place.linkObjects(name -> BackupNames.idOfManifest(name).isPresent());
@@ -115,6 +117,10 @@ final class Simulation {
 
     SimulatedKeys keys() {
         return keys;
+    }
+
+    LostRecipients lostRecipients() {
+        return lostRecipients;
     }
 
     boolean hasIncrements() {
@@ -377,6 +383,7 @@ final class Simulation {
         place.takeDisturbedLinks().forEach(this::note);
         history.add("  " + process + ": " + process.state());
         checks.check(turn.deleter());
+        lostRecipients.check();
         if (process.isEnded()) {
             running.remove(turn);
             process.requireExpectedEnd();

@@ -122,13 +122,16 @@ class SimulatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                " 11 | is canceled after a crash, with a table in place",
+                " 76 | is canceled after a crash, with a table in place",
                 " 67 | has lost its temporary name",
                 " 57 | is not on the disk",
-                "  4 | was found damaged meanwhile",
+                " 56 | was found damaged meanwhile",
                 "  6 | was found damaged meanwhile",
                 "  2 | continues with other recipients",
                 " 40 | Give all members the same recipients",
+                "230 | since member n2 has some",
+                " 38 | since the newest backup of this writer",
+                "  3 | since this node may replace the writer",
                 "  1 | This node cannot restore or rehearse it"
             })
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {

@@ -44,6 +44,7 @@ public final class ClusterMember implements Topology {
     private final ShardPlacement placement;
     private final Duration pollInterval;
     private final InstantSource clock;
+    private final boolean hasRecipients;
     private final MemberRehearsal rehearsal;
     private final ClusterRestores restores;
     private final ShardBackupHandler shardHandler;
@@ -56,6 +57,7 @@ public final class ClusterMember implements Topology {
         this.placement = cluster.placement();
         this.pollInterval = cluster.pollInterval();
         this.clock = cluster.clock();
+        this.hasRecipients = cluster.hasRecipients();
         this.rehearsal = new MemberRehearsal(services.restore(), placement);
         this.shardHandler = new ShardBackupHandler(
                 services, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
@@ -145,7 +147,8 @@ public final class ClusterMember implements Topology {
     @Override
     public List<Route> routes(JobResponse jobResponse, SidecarContext sidecar) {
         members.adminPrefix(sidecar.adminPrefix());
-        return ShardRoutes.of(shardHandler, jobResponse, sidecar);
+        return ShardRoutes.of(
+                () -> EncryptionQuery.answer(hasRecipients, services.queue()), shardHandler, jobResponse, sidecar);
     }
 
     @Override

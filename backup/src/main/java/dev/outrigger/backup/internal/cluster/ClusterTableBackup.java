@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.create.AttemptContext;
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.MemberEncryption;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.create.TableBackup;
 import dev.outrigger.backup.internal.create.TableWriter;
@@ -76,6 +77,15 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
             @Override
             public List<TableName> tables(BackupContext context) throws IOException {
                 return members.tables();
+            }
+
+            @Override
+            public List<MemberEncryption> askMembers(BackupRequest request) throws IOException {
+                try {
+                    return members.encryption(request);
+                } catch (IOException e) {
+                    throw StoreException.of("the placement of shards", e);
+                }
             }
 
             // Members write under the same lock, and refuse the requests of earlier attempts.

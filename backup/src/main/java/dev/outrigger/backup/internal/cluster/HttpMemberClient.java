@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.MemberEncryption;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.http.JobJson;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -43,6 +47,7 @@ public final class HttpMemberClient implements MemberClient {
     private static final int ACCEPTED = 202;
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
+    private static final int MAX_ASKED_AT_ONCE = 32;
     private static final Progress UNKNOWN = new Failed("does not know of it any more");
 
     private final ShardPlacement placement;
@@ -178,6 +183,30 @@ public final class HttpMemberClient implements MemberClient {
                     member,
                     job,
                     e);
+        }
+    }
+
+    /** Asks the members at the same time, so that the timeouts of those that hang do not add up. */
+    @Override
+    public List<MemberEncryption> encryption(BackupRequest request) throws IOException {
+        byte[] question = EncryptionQuery.question(request);
+        List<Callable<Optional<MemberEncryption>>> calls = new ArrayList<>();
+        new TreeMap<>(callHost(placement::members)).forEach((member, url) -> {
+            if (!member.equals(placement.self())) {
+                calls.add(() -> ask(member, url, question));
+            }
+        });
+        return new ShardThreads("lookup", MAX_ASKED_AT_ONCE)
+                .runIo(calls).stream().flatMap(Optional::stream).toList();
+    }
+
+    private Optional<MemberEncryption> ask(NodeAddress member, URI url, byte[] question) {
+        try {
+            PeerClient.Response response = cluster.peerClient().send(url, adminPrefix + "/backup/shards", question);
+            return Optional.of(EncryptionQuery.read(member, response));
+        } catch (IOException | RuntimeException e) { // The host's supplier of the token may fail.
+            LOG.debug("Member {} did not tell whether it has recipients", member, e);
+            return Optional.empty();
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.MemberEncryption;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
@@ -48,6 +50,13 @@ public interface MemberClient {
      * @throws IOException if the member did not respond
      */
     Progress poll(NodeAddress member, ShardBackupRequest request, String job) throws IOException;
+
+    /**
+     * Asks all other members whether they encrypt, and returns the answers of those that give one.
+     *
+     * @throws IOException if the members are not known now
+     */
+    List<MemberEncryption> encryption(BackupRequest request) throws IOException;
 
     /** Cancels a job, if its member can be reached. */
     void cancel(NodeAddress member, String job);

@@ -11,10 +11,12 @@ import java.time.InstantSource;
  * @param peerClient sends requests to the other members
  * @param pollInterval the time between two requests for the state of another member
  * @param clock for leases, deadlines and backoffs; nobody can set it
+ * @param hasRecipients whether this member encrypts its backups
  */
 public record Membership(
         ShardPlacement placement,
         PeerAccess peers,
         PeerClient peerClient,
         Duration pollInterval,
-        InstantSource clock) {}
+        InstantSource clock,
+        boolean hasRecipients) {}

@@ -86,20 +86,22 @@ public record ShardBackupRequest(
 
     /** Encodes the request, as a request body and as the payload of the task. */
     public byte[] encode() {
-        return JsonWriter.object(json -> {
-            json.field("order_id", id)
-                    .field("backup_id", backup.value())
-                    .field("location", location)
-                    .field("token", token)
-                    .field("run", attemptId)
-                    .field("created_at", createdAt)
-                    .field("table", table.value())
-                    .numbers("shards", shards)
-                    .field("suffix", suffix)
-                    .field("rehearsal", rehearsal);
-            recipients.write(json);
-            series.ifPresent(known -> known.write(json));
-        });
+        return JsonWriter.object(this::write);
+    }
+
+    void write(JsonWriter json) {
+        json.field("order_id", id)
+                .field("backup_id", backup.value())
+                .field("location", location)
+                .field("token", token)
+                .field("run", attemptId)
+                .field("created_at", createdAt)
+                .field("table", table.value())
+                .numbers("shards", shards)
+                .field("suffix", suffix)
+                .field("rehearsal", rehearsal);
+        recipients.write(json);
+        series.ifPresent(known -> known.write(json));
     }
 
     /**

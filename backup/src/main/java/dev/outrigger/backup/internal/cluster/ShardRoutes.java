@@ -11,11 +11,13 @@ import dev.outrigger.http.Operation;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.task.Task;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Serves {@code POST /backup/shards} below the prefix of the admin API. The coordinator of a backup uses it to request shards from a
@@ -38,7 +40,13 @@ final class ShardRoutes {
                     .field("shards", JsonSchema.listOf(JsonSchema.integer(0, Integer.MAX_VALUE)))
                     .optional("suffix", JsonSchema.string())
                     .optional("recipients", JsonSchema.listOf(JsonSchema.string()))
-                    .optional("rehearsal", JsonSchema.bool()))
+                    .optional("rehearsal", JsonSchema.bool())
+                    .optional(EncryptionQuery.FIELD, JsonSchema.bool()))
+            .responses(
+                    200,
+                    "With encryption_only, the member starts no job, and only tells whether it has recipients.",
+                    Response.JSON,
+                    EncryptionQuery.ANSWER)
             .responses(
                     202,
                     "A job writes the requested shards that this member leads, or rehearses their restore.",
@@ -58,17 +66,27 @@ final class ShardRoutes {
 
     private ShardRoutes() {}
 
-    static List<Route> of(ShardBackupHandler shardHandler, JobResponse jobResponse, SidecarContext sidecar) {
+    /** @param encryption returns the answer to an {@link EncryptionQuery} */
+    static List<Route> of(
+            Supplier<byte[]> encryption,
+            ShardBackupHandler shardHandler,
+            JobResponse jobResponse,
+            SidecarContext sidecar) {
         return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/backup/shards")
                 .summary("Writes the shards of a backup that this member leads")
                 .describedBy(OPERATION)
-                .handledBy(ErrorMapping.wrap(request -> submit(request, shardHandler, jobResponse))));
+                .handledBy(ErrorMapping.wrap(request -> submit(request, encryption, shardHandler, jobResponse))));
     }
 
-    private static Response submit(Request request, ShardBackupHandler shardHandler, JobResponse jobResponse)
+    private static Response submit(
+            Request request, Supplier<byte[]> encryption, ShardBackupHandler shardHandler, JobResponse jobResponse)
             throws IOException, RejectedRequestException {
-        ShardBackupRequest shardRequest =
-                ErrorMapping.parse(() -> ShardBackupRequest.of(BackupRequestBody.object(request)));
+        JsonObject body = ErrorMapping.parse(() -> BackupRequestBody.object(request));
+        ShardBackupRequest shardRequest = ErrorMapping.parse(() -> ShardBackupRequest.of(body));
+        if (ErrorMapping.parse(() -> EncryptionQuery.isQuestion(body))) {
+            request.notes().operation("ask for recipients before backup " + shardRequest.backup());
+            return Response.json(200, encryption.get());
+        }
         jobResponse.requireAccepting();
         request.notes()
                 .operation("backup " + shardRequest.backup() + " of " + shardRequest.table())

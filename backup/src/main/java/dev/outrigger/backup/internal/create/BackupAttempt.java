@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -65,6 +66,8 @@ public final class BackupAttempt {
     /** Set when the attempt begins. */
     private BackupSnapshots snapshots = new BackupSnapshots();
 
+    private Optional<ClearTextGuard> guard = Optional.empty();
+
     public BackupAttempt(
             BackupContext context,
             TableWriter writer,
@@ -84,6 +87,11 @@ public final class BackupAttempt {
         this.backupCommit = repository.commitOf(request.id(), context);
     }
 
+    /** Lets a guard refuse the backup if this node has no recipients. Called before the attempt runs. */
+    public void guardBy(ClearTextGuard newGuard) {
+        guard = Optional.of(newGuard);
+    }
+
     /** Writes the backup as {@link #run(BackupSnapshots)} does, and keeps no snapshot for another attempt. */
     public BackupOutcome run() throws IOException, BackupConflictException {
         try (BackupSnapshots own = new BackupSnapshots()) {
@@ -96,7 +104,7 @@ public final class BackupAttempt {
      *
      * @param kept what the last attempt has kept, if it was in this process. The caller closes it, or keeps it for the next attempt
      * @return the committed backup, or a failed one if every table failed; then nothing is left of it but a tombstone
-     * @throws BackupConflictException if the id is taken, or files of this backup were changed; they are removed
+     * @throws BackupConflictException if the id is taken, the guard refuses, or files of this backup were changed; its files are removed
      * @throws JobStoppedException if the job must stop. Its files are removed for {@code CANCELED}, and stay for the next attempt for
      *     {@code CLOSING}
      * @throws IOException if the store failed, the thread was interrupted, or the host could not list its tables; the files stay for the
@@ -107,7 +115,7 @@ public final class BackupAttempt {
         snapshots = kept;
         Optional<Manifest> existing = existing();
         if (existing.isEmpty()) {
-            BackupLock lock = acquireLock();
+            BackupLock lock = acquireLock(admit());
             existing = existing(); // Committed and unlocked between the first read and the lock.
             if (existing.isEmpty()) {
                 return writeLocked(lock);
@@ -186,14 +194,29 @@ public final class BackupAttempt {
         }
     }
 
-    private BackupLock acquireLock() throws IOException, BackupConflictException {
+    /** Returns the sequence number for a new lock, unless the guard refuses. Both need the index, which may be long. */
+    private long admit() throws IOException, BackupConflictException {
+        if (guard.isEmpty() || repository.files().recipients().encrypt()) {
+            return repository.index().next(context.writer());
+        }
+        List<MemberEncryption> members = writer.askMembers(request); // First, since it may take seconds.
+        List<IndexEntry> index = repository.index().entries(context.writer());
+        Optional<String> refusal = guard.get().refusal(request, repository, members, index);
+        if (refusal.isPresent()) {
+            abort();
+            throw new BackupConflictException(refusal.get());
+        }
+        return WriterIndex.next(index);
+    }
+
+    private BackupLock acquireLock(long sequence) throws IOException, BackupConflictException {
         LockRecord fresh = LockRecord.of(
                 request.token(),
                 context.nodeId(),
                 attemptId,
                 jobId,
                 request.requestedAt(),
-                repository.index().next(context.writer()),
+                sequence,
                 repository.files().recipients());
         return BackupLock.acquire(repository, context, control, request.id(), snapshots, fresh);
     }

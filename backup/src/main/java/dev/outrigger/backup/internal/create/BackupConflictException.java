@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
-/** Thrown if another writer uses the id of a backup or the name of a file. Its files were not changed. */
+/** Thrown if another writer uses the id of a backup or the name of a file, or if the recipients do not fit. No file of others was changed. */
 public final class BackupConflictException extends Exception {
 
     private static final long serialVersionUID = 1L;

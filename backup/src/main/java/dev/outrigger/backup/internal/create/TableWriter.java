@@ -20,6 +20,11 @@ public interface TableWriter {
     /** Returns the id under which a new attempt holds the lock of its backup. */
     String newAttemptId(BackupContext context);
 
+    /** Asks the other members whether they encrypt, and returns the answers of those that give one. */
+    default List<MemberEncryption> askMembers(BackupRequest request) throws IOException {
+        return List.of();
+    }
+
     /** Called once in each attempt, before the first table is written. */
     default void begin(List<TableName> missing, AttemptContext attempt) throws IOException {}
 

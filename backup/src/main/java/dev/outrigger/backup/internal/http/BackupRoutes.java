@@ -76,7 +76,7 @@ public final class BackupRoutes {
             .error(400, "The request is malformed.")
             .error(403, NOT_ALLOWED)
             .error(404, "A table does not exist.")
-            .error(409, "A backup with this id exists, or is being written.")
+            .error(409, "A backup with this id exists, or is being written, or the node lacks its recipients.")
             .error(501, "The store does not support conditional writes.")
             .error(502, STORE_REFUSES)
             .error(503, NO_STORE)

@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
+import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
@@ -33,18 +34,22 @@ public final class BackupTask extends JobAttempt {
     private final TableWriter writer;
     private final WaitingBackups waiting;
     private final MaintenanceService maintenance;
+    private final Optional<ClearTextGuard> guard;
 
+    /** @param guard empty if backups in clear are always allowed */
     public BackupTask(
             JobServices services,
             TaskControl control,
             TableWriter writer,
             WaitingBackups waiting,
-            MaintenanceService maintenance) {
+            MaintenanceService maintenance,
+            Optional<ClearTextGuard> guard) {
         super(services, control);
         this.request = BackupRequest.decode(control.task().payload());
         this.writer = writer;
         this.waiting = waiting;
         this.maintenance = maintenance;
+        this.guard = guard;
     }
 
     /** Returns the location of a job of this type; empty for other jobs. */
@@ -80,6 +85,7 @@ public final class BackupTask extends JobAttempt {
         boolean waits = false;
         try (BackupRepository repository = services.repositories().open(request.location())) {
             BackupAttempt attempt = at(repository);
+            guard.ifPresent(attempt::guardBy);
             services.replacement().beforeBackup(repository);
             BackupOutcome outcome = attempt.run(snapshots);
             return repository.caveats().contains(StoreCaveat.HIDES_UPLOADS)

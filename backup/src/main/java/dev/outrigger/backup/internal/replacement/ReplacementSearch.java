@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /**
  * Looks for the backups that a replacement may need, and keeps its note up to date. A location is searched on a thread of its own, which ends
- * with the search, so one that hangs delays no other. Safe for use by many threads; only {@link #close} blocks.
+ * with the search, so one that hangs delays no other. Safe for use by many threads; only {@link #noteBeforeBackup} and {@link #close} block.
  */
 public final class ReplacementSearch {
 
@@ -31,6 +31,9 @@ public final class ReplacementSearch {
 
     /** A large location is listed less often: the pause is so many times as long as the listing. */
     private static final int PAUSE_FACTOR = 100;
+
+    /** How long a backup waits for the first search at other locations than its own. */
+    private static final Duration FIRST_SEARCH_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -83,6 +86,38 @@ public final class ReplacementSearch {
                                 .filter(search -> !state.clear().contains(search.location))
                                 .flatMap(search -> replacement.found(search.location).stream())
                                 .toList()));
+    }
+
+    /**
+     * Returns the note to a backup, which may begin before the first search has ended.
+     *
+     * @throws IOException if the location of the backup cannot be searched now
+     */
+    public Optional<ReplacementNote> noteBeforeBackup(Location target) throws IOException {
+        Interrupts.join(startFirstSearches(), FIRST_SEARCH_TIMEOUT);
+        for (Search search : searches) {
+            if (search.location.equals(target) && lacksResult(search)) {
+                try {
+                    replacement.askMembers();
+                    search.list();
+                } catch (RejectedRequestException e) {
+                    throw new IOException(e.getMessage(), e);
+                }
+            }
+        }
+        return note();
+    }
+
+    private synchronized List<Thread> startFirstSearches() {
+        startIfDue();
+        return searches.stream()
+                .filter(this::lacksResult)
+                .flatMap(search -> search.thread.stream())
+                .toList();
+    }
+
+    private boolean lacksResult(Search search) {
+        return search.state().isPresent() && replacement.found(search.location).isEmpty();
     }
 
     /** Starts the searches that are due. */

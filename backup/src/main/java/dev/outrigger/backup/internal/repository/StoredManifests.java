@@ -77,7 +77,7 @@ public final class StoredManifests {
     }
 
     /** Tells whether a manifest that the store has not returned exists, and another attempt would fail too. */
-    public boolean isUnreadable(BackupId id, StoreException failure) throws IOException {
+    private boolean isUnreadable(BackupId id, StoreException failure) throws IOException {
         ObjectName name = new BackupNames(id).manifest();
         FailedReadException.Comparison exists = () -> store.stat(name).isPresent();
         if (failure.isPermanent()) {

@@ -30,7 +30,11 @@ public final class WriterIndex {
      * @throws IOException if the store fails, or there is no further number
      */
     public long next(WriterName writer) throws IOException {
-        List<IndexEntry> entries = entries(writer);
+        return next(entries(writer));
+    }
+
+    /** Returns the number that follows the {@linkplain #entries(WriterName) entries} of a writer. */
+    public static long next(List<IndexEntry> entries) throws IOException {
         long last = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence();
         if (last >= BackupOrigin.MAX_SEQUENCE) {
             throw new IOException("sequence: " + last + " (expected: < " + BackupOrigin.MAX_SEQUENCE + ")");

@@ -7,6 +7,8 @@ import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.MemberEncryption;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.NodeAddress;
@@ -206,6 +208,11 @@ final class FakeMemberClient implements MemberClient {
                 .filter(job -> job.request.table().equals(next.request.table()))
                 .flatMap(job -> job.written.stream())
                 .toList());
+    }
+
+    @Override
+    public List<MemberEncryption> encryption(BackupRequest request) {
+        return List.of();
     }
 
     @Override

@@ -305,6 +305,11 @@ final class TinyTables {
         }
 
         @Override
+        public List<MemberEncryption> encryption(BackupRequest request) {
+            return List.of();
+        }
+
+        @Override
         public void cancel(NodeAddress member, String job) {}
 
         @Override

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  * @param acceptedSigningKeys the files with further keys whose signatures are accepted
  * @param acceptsUnsigned whether backups without a signature are accepted
  * @param recipients the public keys to which backups are encrypted; none for no encryption
+ * @param allowsClear whether a node without recipients backs up where encryption was in use
  * @param identityFile the file with private keys, which has to exist only while one is needed
  */
 public record KeyOptions(
@@ -30,11 +31,12 @@ public record KeyOptions(
         List<Path> acceptedSigningKeys,
         boolean acceptsUnsigned,
         List<String> recipients,
+        boolean allowsClear,
         Optional<Path> identityFile) {
 
     /** Neither signs nor encrypts. */
     public static final KeyOptions NONE =
-            new KeyOptions(Optional.empty(), List.of(), false, List.of(), Optional.empty());
+            new KeyOptions(Optional.empty(), List.of(), false, List.of(), false, Optional.empty());
 
     private static final String SIGNING_KEY = "--backup-signing-key-file";
     private static final String ACCEPTED_KEY = "--backup-accept-signing-key-file";
@@ -62,6 +64,7 @@ public record KeyOptions(
                 accepted,
                 line.flag("--backup-accept-unsigned"),
                 recipients,
+                line.flag("--backup-allow-clear"),
                 line.path(IDENTITY));
         if (keys.signingKey.isEmpty() && !recipients.isEmpty()) {
             throw new UsageException(RECIPIENT + ": without a signing key (expected: " + SIGNING_KEY
@@ -95,6 +98,9 @@ public record KeyOptions(
         }
         if (!recipients.isEmpty()) {
             set(RECIPIENT, () -> builder.encryptTo(recipients.toArray(String[]::new)));
+        }
+        if (allowsClear) {
+            builder.allowClear();
         }
         identityFile.ifPresent(file -> {
             warnIfUnreadable(file);

@@ -63,6 +63,7 @@ public record Options(
                                     earlier signing key, whose backups are still restored; may be given several times
               --backup-accept-unsigned
                                     also restore backups from before the first signing key
+              --backup-allow-clear  back up without recipients although earlier backups are encrypted
               --backup-recipient KEY
                                     public key age1... to which backups are encrypted;
                                     may be given several times; needs a signing key (default: no encryption)

@@ -116,6 +116,7 @@ class SettingsReferenceTest {
             entry("BackupsBuilder.policy", "policies.policies"),
             entry("BackupsBuilder.signingKey", "keys.signingKey"),
             entry("BackupsBuilder.acceptSigningKey", "keys.alsoAccepted"),
+            entry("BackupsBuilder.allowClear", "keys.clearAllowed"),
             entry("BackupsBuilder.acceptUnsigned", "keys.unsignedAccepted"),
             entry("BackupsBuilder.encryptTo", "keys.recipients.keys"),
             entry("BackupsBuilder.decryptWith", "keys.keyFile"),

@@ -74,7 +74,12 @@ class OptionsTest {
                                 OptionalInt.of(7),
                                 Duration.ZERO,
                                 new KeyOptions(
-                                        Optional.of(Path.of("k")), List.of(), false, List.of(), Optional.empty())),
+                                        Optional.of(Path.of("k")),
+                                        List.of(),
+                                        false,
+                                        List.of(),
+                                        false,
+                                        Optional.empty())),
                         Duration.ofSeconds(16)));
         assertThat(options.localNodes()).extracting(MemberAddress::id).containsExactly("b");
     }

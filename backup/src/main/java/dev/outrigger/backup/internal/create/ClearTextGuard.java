@@ -1,0 +1,129 @@
+package dev.outrigger.backup.internal.create;
+
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.LockRecord;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Refuses the backup of a node that has no recipients, if they were probably forgotten. It guards against a mistake, not against somebody
+ * who can write to the location. Safe for use by many threads.
+ */
+public final class ClearTextGuard {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    
+
+    private final Predecessors predecessors;
+    private final BackupRepository.Opener repositories;
+
+    /** Knows the backups from which a writer that has none of its own may have its data. */
+    public interface Predecessors {
+
+        /** Returns an encrypted backup that the replacement note names, before the first backup at a location. */
+        Optional<BackupReference> encryptedInNote(Location location) throws IOException;
+
+        /** Returns the backup that this node has restored last, unless it has made a backup since. */
+        Optional<BackupReference> restored();
+    }
+
+    public ClearTextGuard(Predecessors predecessors, BackupRepository.Opener repositories) {
+        this.predecessors = predecessors;
+        this.repositories = repositories;
+    }
+
+    /**
+     * Returns why an attempt must not write in clear, with the remedy; empty if it may.
+     *
+     * @param members the answers of the other members
+     * @param index of the writer
+     * @throws IOException if the store fails, so that nothing is known
+     */
+    Optional<String> refusal(
+            BackupRequest request, BackupRepository repository, List<MemberEncryption> members, List<IndexEntry> index)
+            throws IOException {
+        return cause(request, repository, members, index)
+                .map(cause -> "recipients: none (expected: some, since " + cause
+                        + "). Start this node with its recipients, which is encryptTo() in code."
+                        + " To back up in clear, set backup-allow-clear, which is allowClear() in code");
+    }
+
+    private Optional<String> cause(
+            BackupRequest request, BackupRepository repository, List<MemberEncryption> members, List<IndexEntry> index)
+            throws IOException {
+        for (MemberEncryption other : members) {
+            if (other.hasRecipients()) {
+                return Optional.of("member " + other.member().value() + " has some");
+            }
+        }
+        Optional<LockRecord> lock = repository.locks().heldBy(request.id(), request.token());
+        if (lock.isPresent() && lock.get().recipients().encrypt()) {
+            return Optional.of("this backup was begun with some");
+        }
+        for (int i = index.size() - 1; i >= 0; i--) {
+            BackupId id = index.get(i).id();
+            Optional<Recipients> newest = id.equals(request.id()) ? Optional.empty() : recipients(repository, id);
+            if (newest.isPresent()) {
+                return newest.filter(Recipients::encrypt)
+                        .map(any -> "the newest backup of this writer, " + id.clientId() + ", is encrypted");
+            }
+        }
+        return encryptedPredecessor(repository, members);
+    }
+
+    private Optional<String> encryptedPredecessor(BackupRepository repository, List<MemberEncryption> members)
+            throws IOException {
+        Optional<BackupReference> noted = predecessors.encryptedInNote(repository.location());
+        if (noted.isPresent()) {
+            return Optional.of("this node may replace the writer of the encrypted backup " + noted.get());
+        }
+        // The restore of the backup that the note names ends the note, before the first backup is made.
+        List<BackupReference> restored = Stream.concat(
+                        predecessors.restored().stream(), members.stream().flatMap(other -> other.restored().stream()))
+                .toList();
+        for (BackupReference backup : restored) {
+            if (isEncrypted(backup, repository.location())) {
+                return Optional.of("data was restored from the encrypted backup " + backup);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isEncrypted(BackupReference backup, Location target) throws IOException {
+        try (BackupRepository source = repositories.open(backup.location())) {
+            return recipients(source, source.manifests().latest(backup.id()))
+                    .filter(Recipients::encrypt)
+                    .isPresent();
+        } catch (StoreException | RejectedRequestException e) {
+            if (e instanceof StoreException outage && backup.location().equals(target.toString())) {
+                throw outage;
+            }
+            // Another location may be gone for ever, and must not keep this one without backups.
+            return unknown(backup.id(), e).encrypt();
+        }
+    }
+
+    /** Returns empty if the backup is unfinished or deleted, and no recipients if its manifest is unreadable. */
+    private static Optional<Recipients> recipients(BackupRepository repository, BackupId id) throws IOException {
+        try {
+ return repository.manifests().readOrMalformed(id).filter(manifest -> manifest.status().isBackup()).map(Manifest::recipients);
+} catch (BadManifestException e) { return Optional.of(unknown(id, e)); } }
+
+private static Recipients unknown(BackupId id, Exception cause) {
+        LOG.warn("Backup {} cannot be read. Even if it is encrypted, it prevents no backup in clear", id, cause);
+        return Recipients.NONE;
+    }
+}
