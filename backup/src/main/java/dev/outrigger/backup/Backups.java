@@ -1,6 +1,5 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.jobs.NodePredecessors;
 import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.http.BackupOverview;
 import dev.outrigger.backup.internal.http.BackupRoutes;
@@ -17,6 +16,7 @@ import dev.outrigger.backup.internal.jobs.DroppedTableService;
 import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
+import dev.outrigger.backup.internal.jobs.NodePredecessors;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
@@ -34,7 +34,6 @@ import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobs;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
-import dev.outrigger.backup.internal.replacement.ReplacementNote;
 import dev.outrigger.backup.internal.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
@@ -49,6 +48,7 @@ import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.log.Log;
@@ -88,7 +88,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * }</pre>
  *
  * <p>Adds routes below the prefix of the admin API, metrics, checks that are not critical, and the readiness gates {@code restoring} and
- * {@code backup-tables}. Jobs run while the sidecar runs.
+ * {@code backup-tables}. Jobs run while the sidecar runs. Unless the host starts them, the gate {@code backup-jobs} is closed until
+ * they are accepted.
  * Jobs that were interrupted by the end of the last process continue first.
  *
  * <p>If the host has a check named {@code backup-latest} or {@code backup-locations}, or a route at {@code /replacement} below the prefix
@@ -113,6 +114,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final TaskQueue queue;
     private final boolean startedByHost;
     private final AtomicBoolean startCalled = new AtomicBoolean();
+    private final ReadinessGate jobsGate = ReadinessGate.closed("backup-jobs", "jobs are not accepted yet");
 
     /** Whether interrupted jobs are recovered and new jobs are accepted. */
     private volatile boolean started;
@@ -249,13 +251,15 @@ public final class Backups implements Extension, AutoCloseable {
                 .routes(this::routes)
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
                 .prefixedMetrics(sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest::metric))
-                .statusLine(
-                        "note",
-                        () -> search.note().map(ReplacementNote::message).orElse(""))
+                .statusLine("note", ReplacementRoutes.statusLine(search::note))
                 .statusLine("backup", () -> metrics.lastBackup(latest.describeFailures()))
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);
+        if (!startedByHost) {
+            // Probes are answered before the start hooks run. A host that starts the jobs may wait for readiness first.
+            new LibraryRegistrar(registrar).gate(jobsGate);
+        }
     }
 
     private List<Route> routes(SidecarContext sidecar) {
@@ -264,8 +268,9 @@ public final class Backups implements Extension, AutoCloseable {
         List<Route> routes = new ArrayList<>(BackupRoutes.of(backups, jobs, sidecar));
         routes.addAll(topology.routes(jobs, sidecar));
         routes.addAll(JobRoutes.of(queue, sidecar.adminPrefix(), sidecar::isDraining));
-        routes.addAll(CatalogRoutes.of(
-                maintenance, new BackupOverview(maintenance, this::locations, this::node), latest, jobs, sidecar));
+        BackupOverview overview =
+                new BackupOverview(services, maintenance, this::locations, this::node, locationCheck::requestFailed);
+        routes.addAll(CatalogRoutes.of(maintenance, overview, latest, jobs, sidecar));
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
         routes.addAll(ReplacementRoutes.of(services.replacement(), search::note, sidecar));
         routes.addAll(RestoreRoutes.of(restores, maintenance, jobs, sidecar));
@@ -299,6 +304,7 @@ public final class Backups implements Extension, AutoCloseable {
             schedule();
             queue.start();
             started = true;
+            jobsGate.open();
         }
     }
 

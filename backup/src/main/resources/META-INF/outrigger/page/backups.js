@@ -47,12 +47,20 @@ function render(state) {
         catalog.backups.some(each => each.key_missing) && h('div', { class: 'note' }, missingKey(catalog.backups, 'the backups marked “no key here”')),
         may(state, 'POST', 'backup') && catalog.locations.length > 0 && h('p', { class: 'bar' },
             h('button', { class: !catalog.replacement && 'primary', onclick: () => create(catalog) }, 'Back up now…')),
-        catalog.backups.length > 0 ? table(catalog.backups, state) : failing.length === 0 && h('p', { class: 'note' }, 'There is no backup yet.'),
+        catalog.backups.length > 0 ? table(catalog.backups, state)
+            : below(catalog) ?? (failing.length === 0 && h('p', { class: 'note' }, 'There is no backup yet.')),
         catalog.truncated && h('p', { id: 'more-backups', class: 'note' }, `These are the newest ${catalog.backups.length.toLocaleString('en')}. `,
             limit < MAX_LIMIT && h('button', { class: 'link', onclick: showMore }, 'Show more')),
         job.tables(state),
     ];
 }
+
+/** @type {(catalog: import('./catalog.js').Catalog) => Element | undefined} */
+const below = ({ locations_below: locations, locations_below_complete: isComplete }) => locations && h('div', { id: 'below', class: 'note' },
+    h('p', {}, 'No backup was found directly at the locations of this node. ', locations.length > 0 && 'These locations below them have backups:'),
+    h('ul', {}, locations.map(location => h('li', {}, h('b', {}, location)))),
+    !isComplete && h('p', {}, 'Not all directories or prefixes below were searched.'),
+    h('p', {}, `GET ${ADMIN}backups?location=… lists the backups of a location. To see them on this page, add it to the roots of the node.`));
 
 function showMore() {
     limit = MAX_LIMIT;

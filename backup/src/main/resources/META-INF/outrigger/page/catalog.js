@@ -41,6 +41,8 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @property {Backup[]} backups the newest first
  * @property {boolean} truncated
  * @property {{ location: string, error: string | null }[]} locations
+ * @property {string[]} [locations_below] those that have backups, if the list is empty
+ * @property {boolean} [locations_below_complete]
  * @property {string} writer that of this node
  * @property {{ message: string, since: string, backups: (Reference & { timestamp: string, size_bytes: number })[] }} [replacement]
  * @property {string | null} next_backup_at

@@ -5,7 +5,7 @@ import { address, isBeforeRestore, isOwn, isSame, link, may, provenAt, size, siz
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { isOnlyChecked, missingKey } from './keys.js';
-import { ago, dateTime, until } from './text.js';
+import { ago, count, dateTime, until } from './text.js';
 
 /** @typedef {import('./catalog.js').Backup} Backup */
 /** @typedef {import('./catalog.js').Catalog} Catalog */
@@ -22,7 +22,7 @@ export function note(state) {
     const replacement = state.backups?.replacement;
     const named = state.backups?.backups.filter(backup => replacement?.backups.some(each => isSame(each, backup))) ?? [];
     return replacement && h('section', { id: 'replacement', class: 'callout advice', 'aria-labelledby': 'replacement-title' },
-        h('h2', { id: 'replacement-title' }, 'Note: this node is new, and there are older backups'),
+        h('h2', { id: 'replacement-title' }, 'Note: this node has a new state directory, and there are older backups'),
         h('p', {}, replacement.message),
         h('ul', {}, replacement.backups.map(backup =>
             h('li', { class: 'next' }, link(backup), h('span', { class: 'soft' }, ` ${size(backup)}, of ${dateTime(backup.timestamp)}`)))),
@@ -33,7 +33,7 @@ export function note(state) {
 const dismiss = () => confirm({
     title: 'Dismiss the note?',
     plan: async () => ({
-        effects: 'Do this if this node replaces no other, or if you do not need the older data. Nothing is restored, and the note does not come back. '
+        effects: 'Do this only if this node needs none of the data in the older backups. Nothing is restored, and the note does not come back. '
             + 'Until now, retention rules keep the last good backups that the writer of this node made before the node was new. '
             + 'This releases them: from now on the rules may delete them, even if all newer backups are empty. Backups of other writers stay.',
         act: async () => {
@@ -54,12 +54,25 @@ export const facts = ({ backups: catalog }) =>
     (catalog ? [['Last good backup', ...lastGood(catalog)], ['Last proven backup', ...lastProven(catalog)]] : []);
 
 /**
+ * Returns why there may be backups that the list does not have, or an empty text. The view of the backups has all reasons.
+ *
+ * @param {Catalog} catalog
+ */
+function whyUnknown({ locations, locations_below: below = [], locations_below_complete: isComplete = true }) {
+    const failing = locations.filter(location => location.error);
+    const more = (/** @type {unknown[]} */ all) => (all.length > 1 ? ` and ${count(all.length - 1, 'more location')}` : '');
+    return (failing.length > 0 ? `${failing[0].location}${more(failing)} cannot be read: ${failing[0].error}. ` : '')
+        + (below.length > 0 ? `There are backups at ${below[0]}${more(below)}, which this page does not list. ` : '')
+        + (isComplete ? '' : 'Not everything below the locations was searched. ');
+}
+
+/**
  * Returns what is said instead of "None" if the list does not have all backups.
  *
  * @type {(catalog: Catalog) => string | false}
  */
-const doubt = ({ locations, truncated, backups }) =>
-    (locations.some(location => location.error) && 'Not known') || (truncated && `None of the newest ${backups.length}`);
+const doubt = catalog =>
+    (whyUnknown(catalog) && 'Not known') || (catalog.truncated && `None of the newest ${catalog.backups.length}`);
 
 /** @type {(backup: Backup, catalog: Catalog) => string} */
 const made = (backup, catalog) =>
@@ -80,7 +93,7 @@ function lastGood(catalog) {
         return [made(own, catalog), `${sizes(own)}${own.encrypted ? ', encrypted' : ''}. ${key}${advice}${schedule}`, address(own)];
     }
     const other = good[0] ? `One of ${good[0].writer ? 'another' : 'an unknown'} writer was made ${ago(good[0].timestamp)}. ` : '';
-    return [doubt(catalog) || (other ? 'None of this writer' : 'None'), other + schedule, ALL];
+    return [doubt(catalog) || (other ? 'None of this writer' : 'None'), whyUnknown(catalog) + other + schedule, ALL];
 }
 
 /** @type {(catalog: Catalog) => string[]} */
@@ -94,7 +107,8 @@ function lastProven(catalog) {
         return [made(proven, catalog), `A rehearsal restored it ${ago(provenAt(proven))}.`, address(proven)];
     }
     const verified = own.find(backup => backup.status === 'completed' && backup.verified_at);
-    const remark = verified ? lastVerified(verified) : 'No rehearsal has restored one.';
+    const none = whyUnknown(catalog) ? 'The list may lack some backups.' : 'No rehearsal has restored one.';
+    const remark = verified ? lastVerified(verified) : none;
     return [doubt(catalog) || 'None', remark + (own[0]?.key_missing ? ' A rehearsal needs a private key.' : ''), ALL];
 }
 

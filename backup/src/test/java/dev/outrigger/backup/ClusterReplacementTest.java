@@ -93,7 +93,7 @@ class ClusterReplacementTest {
         loseTheDisks("n3");
         backUp("n3", "empty-3");
         assertThat(idsAfterTheRuleOf("n2")).containsExactly("empty-3", "real");
-        awaitAnswer("If this node replaces cluster, restore its backup real (", "n1", "n2", "n3");
+        awaitAnswer("If cluster has lost its tables, restore its backup real (", "n1", "n2", "n3");
         assertThat(cluster.node("n3").get("/replacement")).doesNotContain("empty-");
 
         TestCluster.Node n2 = cluster.node("n2");

@@ -14,7 +14,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.settings.Settings;
@@ -133,7 +133,7 @@ class ForgottenRecipientsTest {
 
     @Test
     void aManifestThatTheStoreNeverReturnsRefusesNothing() throws Exception {
-        node.store().setHook(StoreHooks.failing(Operation.READ, MANIFEST));
+        node.store().setHook(StoreHooks.unreadable(MANIFEST, new StoreFaultException("bad sector", "disk", null)));
         restart(ForgottenRecipientsTest::forgetful);
         assertThat(node.backUp("b2")).startsWith("200 ");
 
@@ -145,14 +145,7 @@ class ForgottenRecipientsTest {
     @Test
     void anOutageLetsNoBackupThrough() throws Exception {
         restart(ForgottenRecipientsTest::forgetful);
-        node.store().setHook(new MemoryStore.Hook() {
-            @Override
-            public void before(Operation operation, String name) throws IOException {
-                if (name.equals(MANIFEST)) {
-                    throw new StoreException(StoreException.Kind.WAIT, "no answer");
-                }
-            }
-        });
+        node.store().setHook(StoreHooks.failing(Operation.READ, MANIFEST));
         String job = waitingBackup(backupRequest("b2"));
         node.store().setHook(StoreHooks.NONE);
 

@@ -118,6 +118,17 @@ class LocationCheckTest {
     }
 
     @Test
+    void aRefusedListOfAllLocationsMakesItTryAtOnce() throws Exception {
+        start(builder -> builder);
+        awaitHealthy();
+        refused = Set.of(Operation.values());
+
+        node.get("/backups");
+
+        awaitFailure(REFUSED);
+    }
+
+    @Test
     void aRootThatRefusesWritesIsNoFaultOnceABackupBelowItHasSucceeded() throws Exception {
         refused = Set.of(Operation.PROBE);
         start(builder -> builder);

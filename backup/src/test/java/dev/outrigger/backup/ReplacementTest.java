@@ -143,7 +143,7 @@ class ReplacementTest {
                 .startsWith("409 ")
                 .contains("last=true");
 
-        awaitNote("If this node replaces node-1, restore its backup real (");
+        awaitNote("If node-1 has lost its tables, restore its backup real (");
         JsonObject overview = json(node.get("/backups"));
         assertThat(overview.string("writer")).isEqualTo("node-1");
         assertThat(overview.objects("backups").get(1).string("retention")).isEqualTo(HELD);
@@ -319,7 +319,7 @@ class ReplacementTest {
     void backupsWithAnotherSigningKeyAreNamedOnceTheKeyIsBack() throws Exception {
         settings = builder -> keepOne(builder).signingKey(new byte[16]);
         loseTheDisk();
-        awaitNote("Backups that this node cannot read: 1. If it replaces their writer, give it the signing key");
+        awaitNote("Backups that this node cannot read: 1. Give it the signing key");
         settings = ReplacementTest::keepOne;
         node.restart();
         awaitNote("restore its backup real (");

@@ -67,6 +67,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -265,7 +266,8 @@ final class SidecarAssembly {
         Optional<StatusPage> page = config.statusPageEnabled
                 ? Optional.of(new StatusPage(config.pathPrefix, config.adminPrefix, config.charts, extensionRoutes))
                 : Optional.empty();
-        routes.add(RootRoute.of(config.nodeId, config.version, table, page, statusText(health)));
+        Map<String, Supplier<String>> lines = config.statusLines.resolve(names);
+        routes.add(RootRoute.of(config.nodeId, config.version, table, page, statusText(health, lines)));
         page.map(StatusPage::filesRoute).ifPresent(routes::add);
         routes.addAll(health.routes());
         MetricsCollector collector = MetricsCollector.of(config.metricsPrefix, metrics(health, extensionMetrics));
@@ -273,7 +275,7 @@ final class SidecarAssembly {
                 collector, workerPools.of(Lane.SCRAPE), scheduler, System::nanoTime, config.metricsFeatures));
         routes.addAll(cluster.routes());
         routes.addAll(diagnosticRoutes());
-        routes.add(statusRoute(health, previousRun));
+        routes.add(statusRoute(health, lines, previousRun));
         if (config.secrets.isPresent()) {
             routes.addAll(SecretRoutes.of(
                     config.secrets.get(), config.adminPrefix, config.isSingleNode(), context::isDraining));
@@ -359,16 +361,17 @@ final class SidecarAssembly {
         return routes;
     }
 
-    private StatusText statusText(HealthRoutes health) {
+    private StatusText statusText(HealthRoutes health, Map<String, Supplier<String>> lines) {
         return new StatusText(
                 new StatusText.Node(config.nodeId, config.version, config.pathPrefix),
                 health::currentReport,
                 cluster::health,
                 cluster::hasLeaveFailed,
-                config.statusLines.resolve(names));
+                lines);
     }
 
-    private Route statusRoute(HealthRoutes health, Optional<PreviousRun> previousRun) {
+    private Route statusRoute(
+            HealthRoutes health, Map<String, Supplier<String>> lines, Optional<PreviousRun> previousRun) {
         return StatusRoute.of(
                 config.adminPrefix,
                 new StatusRoute.Node(
@@ -377,7 +380,8 @@ final class SidecarAssembly {
                         config.access.authenticator.isPresent(),
                         config.isSingleNode(),
                         previousRun,
-                        names),
+                        names,
+                        lines),
                 health::currentReport,
                 cluster::health,
                 cluster.problemTimes(),

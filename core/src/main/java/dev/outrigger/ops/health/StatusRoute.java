@@ -16,6 +16,7 @@ import dev.outrigger.json.JsonWriter;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.version.OutriggerVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -46,6 +47,7 @@ public final class StatusRoute implements Handler {
                             .field("ready", JsonSchema.bool())
                             .field("may_write", JsonSchema.bool())
                             .field(LibraryNames.FIELD, LibraryNames.SCHEMA)
+                            .optional("headline", JsonSchema.string())
                             .optional("problems", JsonSchema.listOf(StatusProblems.SCHEMA))
                             .optional("previous_run", PreviousRun.SCHEMA)
                             .named("Status"));
@@ -91,6 +93,7 @@ public final class StatusRoute implements Handler {
      * @param swarmMode whether the node runs without a cluster
      * @param previousRun how the last process ran, shown to authorised readers only; empty if that is not known
      * @param names what of the library has given way to the host
+     * @param lines those of {@link StatusText}, which may have a headline
      */
     public record Node(
             String nodeId,
@@ -98,7 +101,8 @@ public final class StatusRoute implements Handler {
             boolean authEnabled,
             boolean swarmMode,
             Optional<PreviousRun> previousRun,
-            LibraryNames names) {}
+            LibraryNames names,
+            Map<String, Supplier<String>> lines) {}
 
     /**
      * Returns the route. Each request calls the suppliers, which must not block.
@@ -130,9 +134,11 @@ public final class StatusRoute implements Handler {
         Optional<ClusterHealth> clusterHealth = cluster.get();
         OverallHealth own = OverallHealth.of(report);
         OverallHealth health = clusterHealth.map(own::with).orElse(own);
+        Optional<String> headline = Headline.of(node.lines()).map(Headline::text);
+        String rest = health.status() == OverallStatus.HEALTHY ? "" : "; " + health.message();
         return Response.json(200, JsonWriter.object(json -> {
             json.field("health", health.status().label())
-                    .field("message", health.message())
+                    .field("message", headline.map(first -> first + rest).orElse(health.message()))
                     .field("auth_enabled", node.authEnabled())
                     .field("swarm_mode", node.swarmMode())
                     .object("secret_store", store -> store.field("stale", secretsAreStale.getAsBoolean()))
@@ -145,6 +151,7 @@ public final class StatusRoute implements Handler {
                     .field("ready", report.isReady())
                     .field("may_write", mayWrite(request));
             node.names().write(json);
+            headline.ifPresent(text -> json.field("headline", text));
             if (request.canSeeDetails()) {
                 json.objects(
                         "problems",

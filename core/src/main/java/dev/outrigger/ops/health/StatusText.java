@@ -97,7 +97,12 @@ public final class StatusText implements Handler {
 
     /** Adds the names and verdicts that everybody may see. */
     private void addSummary(Table table, HealthReport report) {
-        table.add(verdict(report, OverallHealth.of(report).status()), "reasons are for callers with read permission");
+        table.add(
+                verdict(
+                        report,
+                        OverallHealth.of(report).status(),
+                        Headline.of(lines).isPresent()),
+                "reasons are for callers with read permission");
         table.addBlank();
         addNode(table, report);
         table.addAll("checks", checks(report, DetailLevel.SUMMARY));
@@ -107,8 +112,7 @@ public final class StatusText implements Handler {
     private void addAll(Table table, HealthReport report, Optional<ClusterHealth> clusterHealth) {
         OverallHealth own = OverallHealth.of(report);
         OverallHealth health = clusterHealth.map(own::with).orElse(own);
-        boolean onlyNotReady = health.status() == OverallStatus.HEALTHY && !report.isReady();
-        table.add(verdict(report, health.status()), onlyNotReady ? firstReason(report) : health.message());
+        addFirstLine(table, report, health);
         table.addAll(
                 "do",
                 nextSteps(StatusProblems.of(report, node.nodeId(), clusterHealth, leaveHasFailed.getAsBoolean())));
@@ -128,6 +132,17 @@ public final class StatusText implements Handler {
         table.add(
                 "see",
                 node.pathPrefix() + "/ready?verbose for the checks, and " + node.pathPrefix() + "/ for all routes");
+    }
+
+    private void addFirstLine(Table table, HealthReport report, OverallHealth health) {
+        boolean healthy = health.status() == OverallStatus.HEALTHY;
+        String message = healthy && !report.isReady() ? firstReason(report) : health.message();
+        String rest = healthy && report.isReady() ? "" : "; " + message;
+        Optional<Headline> headline = Headline.of(lines);
+        table.add(
+                verdict(report, health.status(), headline.isPresent()),
+                headline.map(first -> first.text() + " (see '" + first.line() + "' below)" + rest)
+                        .orElse(message));
     }
 
     /** Returns the line of an extension, whose error must not hide the others. */
@@ -151,9 +166,12 @@ public final class StatusText implements Handler {
                 .toList();
     }
 
-    private static String verdict(HealthReport report, OverallStatus status) {
-        return status == OverallStatus.HEALTHY && !report.isReady()
-                ? "NOT READY"
+    private static String verdict(HealthReport report, OverallStatus status, boolean hasHeadline) {
+        if (status == OverallStatus.HEALTHY && !report.isReady()) {
+            return "NOT READY";
+        }
+        return status == OverallStatus.HEALTHY && hasHeadline
+                ? "ATTENTION"
                 : status.label().toUpperCase(Locale.ROOT);
     }
 

@@ -10,6 +10,7 @@ import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.ops.Registrar;
 import dev.outrigger.ops.SidecarContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -35,8 +36,17 @@ public final class LibraryRegistrar implements Registrar {
         }
     }
 
-    /** Marks a status line of the library. */
-    public record Line(Supplier<String> text) implements Supplier<String> {
+    /**
+     * Marks a status line of the library.
+     *
+     * @param headline a few words that an operator must read before the verdict, although no probe fails. The text explains them. Callers
+     *     who may not see details read them too. Called on the event loop; must not block or throw
+     */
+    public record Line(Supplier<String> text, Supplier<Optional<String>> headline) implements Supplier<String> {
+
+        public Line(Supplier<String> text) {
+            this(text, Optional::empty);
+        }
 
         @Override
         public String get() {
@@ -84,7 +94,7 @@ public final class LibraryRegistrar implements Registrar {
 
     @Override
     public Registrar statusLine(String name, Supplier<String> line) {
-        sidecar.statusLine(name, new Line(line));
+        sidecar.statusLine(name, line instanceof Line ? line : new Line(line));
         return this;
     }
 

@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
@@ -24,8 +23,6 @@ import java.util.stream.Stream;
 public final class ClearTextGuard {
 
     private static final Log LOG = Log.of("outrigger.backup");
-
-    
 
     private final Predecessors predecessors;
     private final BackupRepository.Opener repositories;
@@ -119,10 +116,17 @@ public final class ClearTextGuard {
     /** Returns empty if the backup is unfinished or deleted, and no recipients if its manifest is unreadable. */
     private static Optional<Recipients> recipients(BackupRepository repository, BackupId id) throws IOException {
         try {
- return repository.manifests().readOrMalformed(id).filter(manifest -> manifest.status().isBackup()).map(Manifest::recipients);
-} catch (BadManifestException e) { return Optional.of(unknown(id, e)); } }
+            return repository
+                    .manifests()
+                    .readOrMalformed(id)
+                    .filter(manifest -> manifest.status().isBackup())
+                    .map(Manifest::recipients);
+        } catch (BadManifestException e) {
+            return Optional.of(unknown(id, e));
+        }
+    }
 
-private static Recipients unknown(BackupId id, Exception cause) {
+    private static Recipients unknown(BackupId id, Exception cause) {
         LOG.warn("Backup {} cannot be read. Even if it is encrypted, it prevents no backup in clear", id, cause);
         return Recipients.NONE;
     }

@@ -4,9 +4,11 @@ import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.BackupPage;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.replacement.ReplacementNote;
+import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -49,7 +51,9 @@ public final class BackupOverview {
     private final MaintenanceService maintenance;
     private final Supplier<Set<Location>> locations;
     private final Supplier<Node> node;
+    private final Runnable locationFailed;
     private final DaemonThreadPool threads = DaemonThreadPool.of("list", MAX_THREADS);
+    private final SearchesBelow below;
 
     /** The queries that are not answered yet. So a location that hangs has one thread, however often it is asked. */
     private final Map<Query, CompletableFuture<Listing>> running = new ConcurrentHashMap<>();
@@ -59,11 +63,21 @@ public final class BackupOverview {
     /** The locations that have failed last time. The status page asks every few seconds, and the log has each outage once. */
     private final Set<Location> failing = ConcurrentHashMap.newKeySet();
 
-    /** @param locations returns the known locations */
-    public BackupOverview(MaintenanceService maintenance, Supplier<Set<Location>> locations, Supplier<Node> node) {
+    /**
+     * @param locations returns the known locations
+     * @param locationFailed called when a location begins to fail
+     */
+    public BackupOverview(
+            JobServices services,
+            MaintenanceService maintenance,
+            Supplier<Set<Location>> locations,
+            Supplier<Node> node,
+            Runnable locationFailed) {
         this.maintenance = maintenance;
         this.locations = locations;
         this.node = node;
+        this.locationFailed = locationFailed;
+        this.below = new SearchesBelow(services.repositories(), services.nanoTime(), threads);
     }
 
     /**
@@ -87,8 +101,14 @@ public final class BackupOverview {
      * @param backups the newest first; those with a corrupt manifest last
      * @param truncated whether there are more
      * @param locations why the backups at a location could not be listed now; empty if they were
+     * @param below searched for only if there are no backups
      */
-    record Result(List<Found> backups, boolean truncated, TreeMap<String, Optional<String>> locations, Node node) {}
+    record Result(
+            List<Found> backups,
+            boolean truncated,
+            TreeMap<String, Optional<String>> locations,
+            BackupsBelow below,
+            Node node) {}
 
     private record Query(Location location, int limit) {}
 
@@ -108,12 +128,22 @@ public final class BackupOverview {
      */
     private record Listing(Location location, Optional<String> error, Optional<BackupPage> page) {}
 
+    /** Searches below a location that a client has named. */
+    BackupsBelow below(Location location) {
+        return below.now(location);
+    }
+
     Result list(int limit) throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
+        List<Location> answering = new ArrayList<>();
         List<Found> backups = new ArrayList<>();
         boolean truncated = false;
         TreeMap<String, Optional<String>> errors = new TreeMap<>();
-        for (Listing listing : listEach(limit)) {
+        for (Listing listing : listEach(limit, deadline)) {
             errors.put(listing.location().toString(), listing.error());
+            if (listing.error().isEmpty()) {
+                answering.add(listing.location());
+            }
             if (listing.page().isPresent()) {
                 BackupPage page = listing.page().get();
                 truncated |= page.truncated();
@@ -125,12 +155,12 @@ public final class BackupOverview {
                 backups.subList(0, Math.min(limit, backups.size())),
                 truncated || backups.size() > limit,
                 errors,
+                backups.isEmpty() ? below.recent(answering, deadline) : BackupsBelow.NONE,
                 node.get());
     }
 
     /** Lists the newest backups of each location. */
-    private List<Listing> listEach(int limit) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
+    private List<Listing> listEach(int limit, long deadline) throws IOException {
         Map<Location, CompletableFuture<Listing>> answers = new LinkedHashMap<>();
         for (Location location : locations.get()) {
             answers.put(
@@ -162,6 +192,7 @@ public final class BackupOverview {
             return new Listing(location, Optional.empty(), Optional.of(page));
         } catch (IOException e) {
             if (failing.add(location)) {
+                locationFailed.run();
                 LOG.warn("The backups at {} cannot be listed", location, e);
             }
             return new Listing(location, Optional.of(Repositories.describe(e)), Optional.empty());

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.schedule.EndedBackup;
 import dev.outrigger.backup.spi.TableName;
@@ -26,12 +27,14 @@ final class CatalogJson {
 
     private CatalogJson() {}
 
-    static byte[] page(BackupPage page, Optional<EndedBackup> failure) {
-        return JsonWriter.object(json -> writeFailure(
-                json.objects("backups", page.backups(), (fields, entry) -> write(fields, entry, page))
-                        .field("truncated", page.truncated())
-                        .field("next", page.next().orElse(null)),
-                failure));
+    static byte[] page(BackupPage page, BackupsBelow below, Optional<EndedBackup> failure) {
+        return JsonWriter.object(json -> {
+            json.objects("backups", page.backups(), (fields, entry) -> write(fields, entry, page))
+                    .field("truncated", page.truncated())
+                    .field("next", page.next().orElse(null));
+            writeBelow(json, below);
+            writeFailure(json, failure);
+        });
     }
 
     /**
@@ -52,8 +55,15 @@ final class CatalogJson {
                     .field("writer", result.node().writer().value())
                     .field("restored_at", result.node().restoredAt().orElse(null));
             result.node().note().ifPresent(note -> json.object("replacement", note::write));
+            writeBelow(json, result.below());
             writeFailure(json, failure);
         });
+    }
+
+    private static void writeBelow(JsonWriter json, BackupsBelow below) {
+        if (!below.equals(BackupsBelow.NONE)) {
+            below.write(json);
+        }
     }
 
     private static void writeFailure(JsonWriter json, Optional<EndedBackup> failure) {

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.jobs.VerifyTask;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.schedule.EndedBackup;
 import dev.outrigger.backup.internal.schedule.LatestBackups;
@@ -106,7 +107,9 @@ public final class CatalogRoutes {
                     "The backups, newest first. Each has the version of the product in <product>_version, and in locked_until"
                             + " the time until which Object Lock protects it, or null. size_bytes is what a restore"
                             + " downloads, added_bytes the part of it that this backup has written, and series names the"
-                            + " incremental backups that share pieces; it is null for a whole backup.",
+                            + " incremental backups that share pieces; it is null for a whole backup. An empty list"
+                            + " names the locations below it that have backups in locations_below;"
+                            + " locations_below_complete is false if not all were searched.",
                     Response.JSON,
                     JsonSchema.object()
                             .field("backups", JsonSchema.listOf(JsonSchema.any()))
@@ -117,6 +120,8 @@ public final class CatalogRoutes {
                                     JsonSchema.listOf(JsonSchema.object()
                                             .field("location", JsonSchema.string())
                                             .field("error", JsonSchema.string().nullable())))
+                            .optional("locations_below", JsonSchema.listOf(JsonSchema.string()))
+                            .optional("locations_below_complete", JsonSchema.bool())
                             .optional("next_backup_at", JsonSchema.time().nullable())
                             .optional("writer", JsonSchema.string())
                             .optional("restored_at", JsonSchema.time().nullable())
@@ -250,11 +255,14 @@ public final class CatalogRoutes {
             return listAll(request, limit);
         }
         Location location = location(request);
-        BackupPage page = maintenance.list(location, limit, request.query().first("cursor"));
+        Optional<String> cursor = request.query().first("cursor");
+        BackupPage page = maintenance.list(location, limit, cursor);
+        BackupsBelow below =
+                page.backups().isEmpty() && cursor.isEmpty() ? overview.below(location) : BackupsBelow.NONE;
         Optional<EndedBackup> failure = latest.failures().stream()
                 .filter(backup -> backup.location().equals(location.toString()))
                 .findFirst();
-        return Response.json(200, CatalogJson.page(page, failure));
+        return Response.json(200, CatalogJson.page(page, below, failure));
     }
 
     private Response listAll(Request request, int limit) throws IOException {

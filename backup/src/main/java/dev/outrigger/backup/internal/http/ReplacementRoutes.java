@@ -9,6 +9,7 @@ import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.ops.internal.LibraryRegistrar;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -52,6 +53,13 @@ public final class ReplacementRoutes {
             .error(503, BackupRoutes.NO_STORE);
 
     private ReplacementRoutes() {}
+
+    /** Returns the note as a line of {@code GET /?verbose}. */
+    public static LibraryRegistrar.Line statusLine(Supplier<Optional<ReplacementNote>> note) {
+        return new LibraryRegistrar.Line(
+                () -> note.get().map(ReplacementNote::message).orElse(""),
+                () -> note.get().flatMap(ReplacementNote::headline));
+    }
 
     public static List<Route> of(
             Replacement replacement, Supplier<Optional<ReplacementNote>> note, SidecarContext sidecar) {

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.pieces;
 
-import org.jspecify.annotations.Nullable;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.encryption.Recipients;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import javax.crypto.Mac;
+import org.jspecify.annotations.Nullable;
 
 /** The files in {@code pieces/} at one location, and the lists that name them. Safe for use by many threads. */
 public final class PieceStore {
@@ -183,13 +183,19 @@ public final class PieceStore {
         try {
             return StoredFile.of(store, piece).open();
         } catch (ArchivedObjectsException e) {
-            throw archived(piece.name().series(), e); } }
+            throw archived(piece.name().series(), e);
+        }
+    }
 
-/** Returns the failure for a series with archived pieces. To name them all would take a request for each piece. */
-public static StoreException archived(SeriesId series, @Nullable Throwable cause) {
- return new StoreException(StoreException.Kind.ARCHIVED, "InvalidObjectState (expected: pieces that can be read). Thaw the objects " + ObjectStore.PIECES
- + "/" + PieceName.prefix(series) + "* with RestoreObject, and wait until that is done", "series " + series, cause);
-}
+    /** Returns the failure for a series with archived pieces. To name them all would take a request for each piece. */
+    public static StoreException archived(SeriesId series, @Nullable Throwable cause) {
+        return new StoreException(
+                StoreException.Kind.ARCHIVED,
+                "InvalidObjectState (expected: pieces that can be read). Thaw the objects " + ObjectStore.PIECES + "/"
+                        + PieceName.prefix(series) + "* with RestoreObject, and wait until that is done",
+                "series " + series,
+                cause);
+    }
 
     ObjectSink create(PieceName name, long maxBytes) throws IOException {
         return store.create(name.file(), maxBytes);

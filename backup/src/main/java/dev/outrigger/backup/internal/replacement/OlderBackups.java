@@ -35,8 +35,9 @@ import java.util.stream.Stream;
  *     If that backup has only some tables, also the last that has the others
  * @param unreadable the number of backups whose manifest is damaged, or signed with another key
  * @param complete whether the store has returned all manifests
+ * @param hasOwn whether the writer of this node has made some of them
  */
-record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete) {
+record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete, boolean hasOwn) {
 
     private static final Comparator<BackupEntry> BETTER = Comparator.comparing(
                     (BackupEntry backup) -> backup.status() == EntryStatus.COMPLETED)
@@ -110,8 +111,11 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete)
                 .removeIf(wide -> !best.containsKey(wide.getKey())
                         || Set.copyOf(best.get(wide.getKey()).tables())
                                 .containsAll(wide.getValue().tables()));
+        // An unreadable manifest does not tell its writer, but a hold shows that this one had backups.
+        boolean hasOwn = older.stream().anyMatch(series -> series.writer().equals(Optional.of(context.writer())))
+                || (unreadable > 0 && !reader.holds(context.writer()).isEmpty());
         return new OlderBackups(
-                Stream.concat(best.values().stream(), widest.values().stream()).toList(), unreadable, complete);
+                Stream.concat(best.values().stream(), widest.values().stream()).toList(), unreadable, complete, hasOwn);
     }
 
     private static boolean isRestorable(BackupEntry backup, BackupContext context) {

@@ -25,8 +25,10 @@ import java.util.stream.Stream;
  * @param backups the last good older backup of some writers, the largest first, since those of an earlier replacement are empty
  * @param moreWriters how many writers are left out
  * @param unreadable the number of backups whose manifest this node cannot read
+ * @param own the writer of this node, if it has older backups
  */
-public record ReplacementNote(Instant since, List<BackupEntry> backups, long moreWriters, int unreadable) {
+public record ReplacementNote(
+        Instant since, List<BackupEntry> backups, long moreWriters, int unreadable, Optional<WriterName> own) {
 
     private static final int MAX_BACKUPS = 5;
 
@@ -51,9 +53,11 @@ public record ReplacementNote(Instant since, List<BackupEntry> backups, long mor
                 .toList();
         int unreadable = found.stream().mapToInt(OlderBackups::unreadable).sum();
         long more = writers(all) - writers(shown);
+        boolean hasOwn = found.stream().anyMatch(OlderBackups::hasOwn);
         return all.isEmpty() && unreadable == 0
                 ? Optional.empty()
-                : Optional.of(new ReplacementNote(since, shown, more, unreadable));
+                : Optional.of(new ReplacementNote(
+                        since, shown, more, unreadable, hasOwn ? Optional.of(own) : Optional.empty()));
     }
 
     private static long writers(List<BackupEntry> backups) {
@@ -68,6 +72,14 @@ public record ReplacementNote(Instant since, List<BackupEntry> backups, long mor
         return backup.timestamp().orElseThrow();
     }
 
+    /**
+     * Returns what the status says first. It cannot be sure: most hosts create their lost tables again, and the library cannot tell those from
+     * tables that have outlasted the state directory.
+     */
+    public Optional<String> headline() {
+        return own.map(any -> "This node may have lost its data");
+    }
+
     /** Returns the note as whole sentences. */
     public String message() {
         StringJoiner text = new StringJoiner(" ");
@@ -76,8 +88,7 @@ public record ReplacementNote(Instant since, List<BackupEntry> backups, long mor
                         backup -> writer(backup).map(WriterName::value).orElse("a node of the first release"),
                         LinkedHashMap::new,
                         Collectors.toList()));
-        byWriter.forEach((writer, own) ->
-                text.add("If this node replaces " + writer + ", restore its backup " + describe(own) + "."));
+        byWriter.forEach((writer, its) -> text.add(condition(writer) + ", restore its backup " + describe(its) + "."));
         if (backups.size() > 1) {
             text.add("Compare their sizes: the backups of an earlier replacement may be empty.");
         }
@@ -86,11 +97,20 @@ public record ReplacementNote(Instant since, List<BackupEntry> backups, long mor
         }
         if (unreadable > 0) {
             text.add("Backups that this node cannot read: " + unreadable
-                    + ". If it replaces their writer, give it the signing key of that writer.");
+                    + (own.isPresent()
+                            ? ". Give it the signing key with which they were made."
+                            : ". If it replaces their writer, give it the signing key of that writer."));
         }
+        own.ifPresent(any -> text.add("If no data is missing, dismiss this note."));
         return text.add("This node has started with a new state directory at " + seconds(since)
                         + ", so its own backups since then may be empty.")
                 .toString();
+    }
+
+    private String condition(String writer) {
+        return own.map(WriterName::value).equals(Optional.of(writer))
+                ? "If " + writer + " has lost its tables"
+                : "If this node replaces " + writer;
     }
 
     /** A newer backup of only some tables is no alternative, but comes on top. */

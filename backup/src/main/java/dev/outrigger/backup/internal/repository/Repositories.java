@@ -13,6 +13,7 @@ import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -98,6 +99,11 @@ public final class Repositories implements BackupRepository.Opener {
     @Override
     public BackupRepository open(String location) throws IOException, RejectedRequestException {
         return open(parseLocation(location));
+    }
+
+    /** Searches below a location for allowed ones that have backups, as long as there is time. */
+    public BackupsBelow below(Location location, BooleanSupplier hasTime) throws IOException {
+        return BackupsBelow.search(opener, location, hasTime);
     }
 
     /**

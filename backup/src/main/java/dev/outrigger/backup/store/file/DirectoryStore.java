@@ -51,10 +51,17 @@ public final class DirectoryStore implements ObjectStore {
 
     private final FileLocation location;
     private final AllowedLocations allowedLocations;
+    private final Consumer<Path> revalidation;
 
     public DirectoryStore(FileLocation location, AllowedLocations roots) {
+        this(location, roots, DirectoryStore::revalidate);
+    }
+
+    /** For a test, which plays the cache of a network file system. */
+    DirectoryStore(FileLocation location, AllowedLocations roots, Consumer<Path> revalidation) {
         this.location = location;
         this.allowedLocations = roots;
+        this.revalidation = revalidation;
     }
 
     /** Returns a store after it has checked the location against the roots. */
@@ -104,19 +111,20 @@ public final class DirectoryStore implements ObjectStore {
     public Optional<StoredObject> stat(ObjectName name) throws IOException {
         return call(
                 Access.READ,
-                () -> FileVersion.of(directory().resolve(name.value())).map(version -> version.toStoredObject(name)));
+                () -> FileVersion.of(currentDirectory().resolve(name.value()))
+                        .map(version -> version.toStoredObject(name)));
     }
 
     @Override
     public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
         return call(
                 Access.READ,
-                () -> FileVersion.of(directory().resolve(name.value())).map(FileVersion::modified));
+                () -> FileVersion.of(currentDirectory().resolve(name.value())).map(FileVersion::modified));
     }
 
     @Override
     public Optional<InputStream> read(ObjectName name) throws IOException {
-        return call(Access.READ, () -> open(name, directory().resolve(name.value())));
+        return call(Access.READ, () -> open(name, currentDirectory().resolve(name.value())));
     }
 
     private static Optional<InputStream> open(ObjectName name, Path file) throws IOException {
@@ -240,7 +248,7 @@ public final class DirectoryStore implements ObjectStore {
     @Override
     public void delete(ObjectName name) throws IOException {
         call(Access.DELETE, () -> {
-            Path directory = directory();
+            Path directory = currentDirectory();
             Path file = directory.resolve(name.value());
             boolean deleted = FileVersion.of(file).isPresent() && Files.deleteIfExists(file);
             if (deleted) {
@@ -319,9 +327,29 @@ public final class DirectoryStore implements ObjectStore {
         return allowedLocations.resolve(location);
     }
 
+    /** Returns the directory for the lookup of a name, which must see what other machines have done. */
+    private Path currentDirectory() throws IOException {
+        Path directory = directory();
+        revalidation.accept(directory);
+        return directory;
+    }
+
+    /**
+     * The NFS client of Linux remembers for up to a minute whether a name exists. When the directory is opened, as by each listing, it asks the
+     * server for changes. See "close-to-open" and "Directory entry caching" in nfs(5).
+     */
+    @SuppressWarnings("StreamResourceLeak") // It is closed at once.
+    private static void revalidate(Path directory) {
+        try {
+            Files.newDirectoryStream(directory).close();
+        } catch (IOException e) {
+            // The directory need not exist. The lookup reports any failure that concerns it.
+        }
+    }
+
     private Path createDirectory() throws IOException {
         DurableFile.createDirectories(directory(), LinkOption.NOFOLLOW_LINKS);
-        return directory(); // Checks again: a link may have been created in place of a missing directory.
+        return currentDirectory(); // Checks again: a link may have been created in place of a missing directory.
     }
 
     private void requireAbsent(ObjectName name, Path target) throws IOException {

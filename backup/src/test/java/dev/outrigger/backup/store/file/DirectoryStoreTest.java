@@ -16,6 +16,7 @@ import dev.outrigger.backup.store.ObjectStoreContract;
 import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.EOFException;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -54,6 +55,30 @@ class DirectoryStoreTest extends ObjectStoreContract {
         return new DirectoryStore(
                 new FileLocation(real + "/node/backups"),
                 AllowedLocations.of(List.of(new FileLocation(real.toString()))));
+    }
+
+    /** Returns a store that sees the file of another machine only after it has revalidated the directory. */
+    private ObjectStore withStaleCache() throws IOException {
+        Path file = Files.createDirectories(directory).resolve(NAME.value());
+        Files.deleteIfExists(file);
+        File atServer = Files.write(root.resolve("at-server"), HELLO).toFile();
+        FileLocation location = new FileLocation(directory.toString());
+        return new DirectoryStore(
+                location,
+                AllowedLocations.of(List.of(location)),
+                any -> assertThat(atServer.renameTo(file.toFile())).isTrue());
+    }
+
+    @Test
+    void eachLookupSeesWhatAnotherMachineHasWritten() throws IOException {
+        assertThat(withStaleCache().stat(NAME)).isPresent();
+        assertThat(withStaleCache().modifiedAt(NAME)).isPresent();
+        try (InputStream content = withStaleCache().read(NAME).orElseThrow()) {
+            assertThat(content).hasBinaryContent(HELLO);
+        }
+        withStaleCache().delete(NAME);
+        assertThat(root.resolve("at-server")).doesNotExist();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.SigningKey;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
@@ -170,7 +171,15 @@ final class OpenLocation {
     }
 
     void reportBackupsBelow() throws IOException {
-        BackupsBelow.search(stores, location).report(output);
+        BackupsBelow below = stores.below(location);
+        output.fields(below::write);
+        if (!below.locations().isEmpty()) {
+            output.note("These locations below it have backups of their own. Give one of them as LOCATION:");
+            below.locations().forEach(each -> output.note("  " + each));
+        }
+        if (!below.complete()) {
+            output.note("Not all directories or prefixes below it were searched for backups.");
+        }
     }
 
     /** Says why a manifest was refused. */

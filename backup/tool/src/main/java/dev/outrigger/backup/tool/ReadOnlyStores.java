@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
@@ -44,6 +45,11 @@ final class ReadOnlyStores implements AutoCloseable {
             connection = S3Connection.open(settings(environment), new PartBuffers(Path.of("unused"), 1), environment);
         }
         return new ReadOnlyStore(new S3Store(connection, (S3Location) location));
+    }
+
+    /** Has no time limit, since a person can end the tool. */
+    BackupsBelow below(Location location) throws IOException {
+        return BackupsBelow.search(this::open, location, () -> true);
     }
 
     private S3Settings settings(S3Environment environment) {

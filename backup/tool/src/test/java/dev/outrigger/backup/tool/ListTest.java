@@ -98,7 +98,7 @@ class ListTest extends ToolTestBase {
     @Test
     void locationsBelowAreNamedAlsoIfThisOneHasBackups() throws Exception {
         backups.backup("empty");
-        new TestBackups(home.resolve("backups/old/node-1")).backup("real");
+        new TestBackups(home.resolve("backups/old/node-1")).small("real");
         Files.writeString(
                 Files.createDirectories(home.resolve("backups/other")).resolve("package-metadata.json"), "{}");
         String below = "file://" + home + "/backups/old/node-1";

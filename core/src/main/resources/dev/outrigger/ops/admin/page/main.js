@@ -57,8 +57,12 @@ async function load(documents, seconds) {
 
 /** Callers without the right to read the status see what the probe tells everybody. */
 async function refresh() {
+    const headline = state.status?.headline;
     if (!isRefused(state)) {
         await load({ status: `${ADMIN}status` }, PATIENCE_SECONDS);
+    }
+    if (state.status && state.status.headline !== headline && extension) {
+        load(extension.documents()); // They have the note that explains it.
     }
     if (!state.status) {
         await load({ ready: 'ready' }, PATIENCE_SECONDS);

@@ -32,8 +32,12 @@ export function verdict({ status, ready }) {
     }
     if (status) {
         const [tone, title] = STAGES[status.lifecycle] ?? (status.ready || status.health === 'error' ? VERDICTS[status.health] : NOT_READY);
-        const traffic = !status.ready ? NO_REQUESTS : status.health === 'healthy' ? '' : REQUESTS;
-        return { tone, title, reason: [traffic, consequence(status)].filter(Boolean).join('. ') };
+        const { headline } = status;
+        const traffic = !status.ready ? NO_REQUESTS : status.health === 'healthy' && !headline ? '' : REQUESTS;
+        const reason = [traffic, consequence(status)].filter(Boolean).join('. ');
+        return headline && tone === 'good'
+            ? { tone: 'warn', title: headline, reason: `All checks pass. ${reason}` }
+            : { tone, title: [title, headline].filter(Boolean).join('. '), reason };
     }
     return ready.ok
         ? { tone: 'good', title: 'Ready', reason: REQUESTS }
@@ -41,10 +45,11 @@ export function verdict({ status, ready }) {
 }
 
 /** Leaves out of the message what the list of problems says too: "n3 does not answer; 4 shards have lost a replica". */
-function consequence({ health, message, problems = [] }) {
+function consequence({ health, headline, message, problems = [] }) {
     const members = problems.map(problem => problem.member);
     const isListed = part =>
-        part.startsWith('Not well: ')
+        part === headline
+        || part.startsWith('Not well: ')
         || members.includes(part.split(/:? /)[0])
         || (part.endsWith('on no member that answers') && problems.some(problem => problem.reason === 'missing_shards'))
         || (part.endsWith('lost a replica') && health === 'error');

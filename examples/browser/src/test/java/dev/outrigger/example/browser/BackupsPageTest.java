@@ -178,6 +178,53 @@ class BackupsPageTest {
         awaitText("#job", "completed");
     }
 
+    private void loseTheDisk() throws IOException {
+        stop();
+        Files.move(directory.resolve("state"), directory.resolve("lost-state"));
+        Files.move(directory.resolve("data"), directory.resolve("lost-data"));
+        start("node-1");
+    }
+
+    @Test
+    void theLargestWordsTellOfLostData() throws Exception {
+        write("old", "orders");
+        start("node-1");
+        backUp("real", "near");
+        loseTheDisk();
+        await().until(() -> send("GET", "/replacement", "").contains("real"));
+        open("#/", "#replacement");
+        assertThat(browser.text("#verdict h1")).endsWith("This node may have lost its data");
+        browser.await(() -> browser.count("#verdict.warn") == 1);
+        browser.lookAt("lost-data");
+    }
+
+    @Test
+    void anEmptyListNamesTheLocationsBelow() throws Exception {
+        write("old", "orders");
+        start("node-1");
+        backUp("real", "near/2025-01-15");
+        loseTheDisk();
+        open("#/", "#facts a");
+        assertThat(browser.text("#facts")).contains("Not known", location("near/2025-01-15"));
+        browser.click("Backups");
+        awaitText("#below", location("near/2025-01-15"));
+        assertThat(browser.text("#view")).doesNotContain("no backup yet");
+        browser.lookAt("backups-below");
+    }
+
+    @Test
+    void theOverviewSaysWhyTheLastGoodBackupIsNotKnown() throws Exception {
+        write("old", "orders");
+        start("node-1");
+        backUp("real", "near");
+        Files.move(directory.resolve("near"), directory.resolve("unmounted"));
+        open("#/", "#facts a");
+        assertThat(browser.text("#facts"))
+                .contains("Not known", "/near", "its disk is not mounted")
+                .doesNotContain("No rehearsal has");
+        browser.lookAt("location-gone");
+    }
+
     @Test
     void aBackupSaysWhoseItIsAndOnlyOwnOnesCount() throws Exception {
         write("old", "orders", "users");

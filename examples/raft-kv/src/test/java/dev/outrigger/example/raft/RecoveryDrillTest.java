@@ -26,7 +26,7 @@ class RecoveryDrillTest {
     /** The writer of the backups of both clusters. */
     private static final String NAME = "orders";
 
-    private static final String NOTE = "If this node replaces " + NAME + ", restore its backup tuesday (";
+    private static final String NOTE = "If " + NAME + " has lost its tables, restore its backup tuesday (";
 
     @TempDir
     Path directory;
@@ -48,7 +48,7 @@ class RecoveryDrillTest {
                 String clear = "\"clear\":[\"" + LOCATION + "\"]";
                 await().until(() ->
                         Http.get(lost.ops("n4"), "/api/v1/replacement").body().contains(clear));
-                assertThat(overview(lost, "n4")).doesNotContain("replaces");
+                assertThat(overview(lost, "n4")).doesNotContain("restore its backup");
             }
             drill.guide().run("rm -r lost");
 
@@ -93,7 +93,7 @@ class RecoveryDrillTest {
             cluster.awaitReady(member);
             assertThat(content(cluster.resp(member))).isEqualTo(data);
             await(member)
-                    .untilAsserted(() -> assertThat(overview(cluster, member)).doesNotContain("replaces"));
+                    .untilAsserted(() -> assertThat(overview(cluster, member)).doesNotContain("restore its backup"));
         }
     }
 

@@ -1,36 +1,49 @@
-package dev.outrigger.backup.tool;
+package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.names.DataFileName;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.LocationNotAllowedException;
+import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The directories or prefixes below a location that have backups. Each is a location of its own.
  *
  * @param complete false if there were too many to search, or some could not be read
  */
-record BackupsBelow(List<Location> locations, boolean complete) {
+public record BackupsBelow(List<Location> locations, boolean complete) {
+
+    public static final BackupsBelow NONE = new BackupsBelow(List.of(), true);
+    public static final BackupsBelow UNKNOWN = new BackupsBelow(List.of(), false);
 
     private static final int MAX_SEARCHED = 200;
     private static final int PAGE = 1_000;
 
-    /** Searches the nearest ones first, and not below one that has backups. Reads one page of the names of each. */
-    static BackupsBelow search(ReadOnlyStores stores, Location start) throws IOException {
+    /**
+     * Searches the nearest ones first, and not below one that has backups. Reads one page of the names of each.
+     *
+     * @param hasTime asked before each directory or prefix
+     */
+    public static BackupsBelow search(Repositories.StoreOpener stores, Location start, BooleanSupplier hasTime)
+            throws IOException {
         List<Location> found = new ArrayList<>();
         Deque<Location> waiting = new ArrayDeque<>(List.of(start));
         boolean complete = true;
-        for (int searched = 0; searched <= MAX_SEARCHED && !waiting.isEmpty(); searched++) {
+        for (int searched = 0; searched <= MAX_SEARCHED && !waiting.isEmpty() && hasTime.getAsBoolean(); searched++) {
             Location next = waiting.remove();
-            try {
-                ReadOnlyStore store = stores.open(next);
+            try (ObjectStore store = stores.open(next)) {
                 List<Location> children = List.of();
                 switch (searched == 0 ? Content.FEW_FILES : Content.of(store)) {
                     case BACKUPS -> found.add(next);
@@ -41,6 +54,8 @@ record BackupsBelow(List<Location> locations, boolean complete) {
                 children.stream()
                         .sorted(Comparator.comparing(Location::toString))
                         .forEach(waiting::add);
+            } catch (LocationNotAllowedException e) {
+                // A link that leads out of the roots. The node could restore nothing from there.
             } catch (StoreException e) {
                 if (!e.isPermanent()) {
                     return new BackupsBelow(found, false); // Each further request could take its whole time.
@@ -60,7 +75,7 @@ record BackupsBelow(List<Location> locations, boolean complete) {
         /** Prefixes below them could come after any number of pages. */
         MANY_FILES;
 
-        static Content of(ReadOnlyStore store) throws IOException {
+        static Content of(ObjectStore store) throws IOException {
             List<RepositoryFile> ours = new ArrayList<>();
             List<StoredObject> page = store.list("", "", PAGE);
             if (page.stream().anyMatch(object -> PieceName.parse(object.name()).isPresent())) {
@@ -70,19 +85,28 @@ record BackupsBelow(List<Location> locations, boolean complete) {
             if (page.size() == PAGE) { // The manifests may follow the archives.
                 return ours.isEmpty() ? MANY_FILES : BACKUPS;
             }
-            return ours.stream().anyMatch(RepositoryFile.ManifestName.class::isInstance) ? BACKUPS : FEW_FILES;
+            // A deleted backup leaves a tombstone under the name of its manifest, but no data.
+            boolean hasData = ours.stream().anyMatch(DataFileName.class::isInstance);
+            return hasData && ours.stream().anyMatch(RepositoryFile.ManifestName.class::isInstance)
+                    ? BACKUPS
+                    : FEW_FILES;
         }
     }
 
-    void report(Output output) {
-        output.fields(json -> json.strings(
-                "locations_below", locations.stream().map(Location::toString).toList()));
-        if (!locations.isEmpty()) {
-            output.note("These locations below it have backups of their own. Give one of them as LOCATION:");
-            locations.forEach(location -> output.note("  " + location));
-        }
-        if (!complete) {
-            output.note("Not all directories or prefixes below it were searched for backups.");
-        }
+    /** Joins the results of two searches. */
+    public BackupsBelow plus(BackupsBelow other) {
+        return new BackupsBelow(
+                Stream.concat(locations.stream(), other.locations.stream())
+                        .distinct()
+                        .toList(),
+                complete && other.complete);
+    }
+
+    /** Writes the fields of the result. */
+    public void write(JsonWriter json) {
+        json.strings(
+                        "locations_below",
+                        locations.stream().map(Location::toString).toList())
+                .field("locations_below_complete", complete);
     }
 }
