@@ -183,7 +183,7 @@ public final class Backups implements Extension, AutoCloseable {
                 services,
                 new BackupHistory(this::jobs, topology::writesTo),
                 () -> !startedByHost || started);
-        this.upkeepCheck = new UpkeepCheck(services, maintenance, () -> started);
+        this.upkeepCheck = new UpkeepCheck(services, maintenance, topology.tableWriter(), () -> started);
         addTaskTypes(settings.taskOptions, settings.keys.clearAllowed);
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
@@ -251,7 +251,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .routes(this::routes)
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
                 .prefixedMetrics(sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest::metric))
-                .statusLine("note", ReplacementRoutes.statusLine(search::note))
+                .statusLine("note", ReplacementRoutes.statusLine(search::note, upkeepCheck::areTablesLost))
                 .statusLine("backup", () -> metrics.lastBackup(latest.describeFailures()))
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
@@ -13,9 +14,12 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.metrics.internal.ExpositionFormat;
+import dev.outrigger.ops.internal.LibraryRegistrar;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -261,6 +265,35 @@ class UpkeepCheckTest {
             assertThat(check()).isEmpty();
         }
         assertThat(operator.listed("status")).doesNotContainKey("b2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeWithoutTheTablesOfItsBackupsSaysSoUntilTheyAreRestoredOrDropped(boolean restored) throws Exception {
+        start(POLICY);
+        operator.backUp("b1");
+        List<TableName> tables = node.tables.tables();
+        for (TableName table : tables) {
+            node.tables.remove(table);
+        }
+        node.restart();
+
+        awaitHeadline(Optional.of("This node has none of the tables of its backups"));
+        if (restored) {
+            operator.run("/restore", operator.restoreRequest("b1"));
+        } else {
+            tables.forEach(node.backups::tableDropped);
+        }
+
+        awaitHeadline(Optional.empty());
+    }
+
+    private void awaitHeadline(Optional<String> expected) {
+        LibraryRegistrar.Line note = (LibraryRegistrar.Line) node.sidecar.statusLines.get("note");
+        Operator.soon().untilAsserted(() -> {
+            assertThat(checkNow().status()).isEqualTo(HealthStatus.HEALTHY);
+            assertThat(note.headline().get()).isEqualTo(expected);
+        });
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -54,11 +55,20 @@ public final class ReplacementRoutes {
 
     private ReplacementRoutes() {}
 
-    /** Returns the note as a line of {@code GET /?verbose}. */
-    public static LibraryRegistrar.Line statusLine(Supplier<Optional<ReplacementNote>> note) {
+    /**
+     * Returns the note as a line of {@code GET /?verbose}.
+     *
+     * @param tablesLost tells whether the host has none of the tables of its backups, which needs no new state directory
+     */
+    public static LibraryRegistrar.Line statusLine(
+            Supplier<Optional<ReplacementNote>> note, BooleanSupplier tablesLost) {
+        String remedy = "Restore a backup, or send PUT /dropped-tables/TABLE for each table that is gone on purpose.";
         return new LibraryRegistrar.Line(
-                () -> note.get().map(ReplacementNote::message).orElse(""),
-                () -> note.get().flatMap(ReplacementNote::headline));
+                () -> note.get().map(ReplacementNote::message).orElse(tablesLost.getAsBoolean() ? remedy : ""),
+                () -> note.get()
+                        .flatMap(ReplacementNote::headline)
+                        .or(() -> Optional.of("This node has none of the tables of its backups")
+                                .filter(any -> tablesLost.getAsBoolean())));
     }
 
     public static List<Route> of(

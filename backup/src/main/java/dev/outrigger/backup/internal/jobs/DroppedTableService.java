@@ -105,6 +105,7 @@ public final class DroppedTableService implements TaskHandler {
         TableName table = new TableName(request.string("table"));
         try {
             List<BackupId> copies = add(table, services.backup().writer(), Location.parse(request.string("location")));
+            services.metrics().at(Location.parse(request.string("location"))).recordChange();
             task.log("rules may delete the copies of table " + table + " in " + copies.size() + " backups");
         } catch (RejectedRequestException e) {
             if (e.reason() == Reason.UNUSABLE) {

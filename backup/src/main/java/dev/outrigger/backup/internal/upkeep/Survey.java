@@ -12,9 +12,11 @@ import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.retention.Retention;
 import dev.outrigger.backup.internal.retention.WriterBackup;
 import dev.outrigger.backup.internal.retention.WriterBackups;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +35,7 @@ final class Survey {
     private final Location location;
     private final Function<String, WriterState> jobs;
     private final List<Stoppage> found = new ArrayList<>();
+    private final Set<TableName> tables = new HashSet<>();
 
     /** @param jobs tells the state of a job of this node */
     Survey(JobServices services, BackupRepository repository, Function<String, WriterState> jobs) {
@@ -49,6 +52,7 @@ final class Survey {
         boolean hasRule = services.policies().retention(location).isPresent();
         try {
             List<WriterBackup> backups = new WriterBackups(context, repository, context.writer()).read();
+            backups.forEach(backup -> tables.addAll(backup.tables()));
             findDamage(backups);
             if (hasRule) {
                 findHolds(backups);
@@ -67,6 +71,11 @@ final class Survey {
             findLostWriter(id);
         }
         return List.copyOf(found);
+    }
+
+    /** Returns the tables of this writer's backups that were not dropped on purpose, after the survey has run. */
+    Set<TableName> tables() {
+        return Set.copyOf(tables);
     }
 
     private void findDamage(List<WriterBackup> backups) {

@@ -34,6 +34,7 @@ final class SurveyedLocation {
     private final Location location;
     private final JobServices services;
     private final Function<String, WriterState> jobs;
+    private final LostTables lostTables;
 
     // Guarded by this.
     private Optional<Thread> running = Optional.empty();
@@ -42,10 +43,12 @@ final class SurveyedLocation {
     private long dueAt;
     private boolean closed;
 
-    SurveyedLocation(Location location, JobServices services, Function<String, WriterState> jobs) {
+    SurveyedLocation(
+            Location location, JobServices services, Function<String, WriterState> jobs, LostTables lostTables) {
         this.location = location;
         this.services = services;
         this.jobs = jobs;
+        this.lostTables = lostTables;
     }
 
     Location location() {
@@ -75,7 +78,9 @@ final class SurveyedLocation {
     private void survey() {
         Optional<List<Stoppage>> found = Optional.empty();
         try (BackupRepository repository = services.repositories().open(location)) {
-            found = Optional.of(new Survey(services, repository, jobs).run());
+            Survey survey = new Survey(services, repository, jobs);
+            found = Optional.of(survey.run());
+            lostTables.update(location, survey.tables());
         } catch (IOException | RejectedRequestException e) {
             LOG.debug("The backups at {} cannot be read now", location, e); // The check of locations reports it.
         } catch (RuntimeException | Error e) {
@@ -100,7 +105,7 @@ final class SurveyedLocation {
 
     /** Makes a survey due if the last one has found something. */
     synchronized void repeatIfStopped() {
-        if (!last.orElse(List.of()).isEmpty()) {
+        if (!last.orElse(List.of()).isEmpty() || lostTables.areLost()) {
             surveyedChanges = -1;
         }
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.upkeep;
 
 import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
@@ -39,16 +40,19 @@ public final class UpkeepCheck implements HealthCheck {
     private final List<SurveyedLocation> locations;
     private final List<RecurringJob> recurring;
     private final BooleanSupplier started;
+    private final LostTables lostTables;
 
     /**
      * Starts nothing.
      *
      * @param started tells whether the node runs jobs
      */
-    public UpkeepCheck(JobServices services, MaintenanceService maintenance, BooleanSupplier started) {
+    public UpkeepCheck(
+            JobServices services, MaintenanceService maintenance, TableWriter writer, BooleanSupplier started) {
         this.services = services;
+        this.lostTables = new LostTables(() -> writer.tables(services.backup()));
         this.locations = services.policies().locations().stream()
-                .map(location -> new SurveyedLocation(location, services, maintenance::writerState))
+                .map(location -> new SurveyedLocation(location, services, maintenance::writerState, lostTables))
                 .toList();
         this.recurring = RecurringJob.of(services.policies());
         this.started = started;
@@ -67,6 +71,7 @@ public final class UpkeepCheck implements HealthCheck {
             locations.forEach(SurveyedLocation::startIfDue);
         }
         Interrupts.join(threads(), PATIENCE);
+        lostTables.askIfDue();
         List<Stoppage> stoppages = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (SurveyedLocation each : locations) {
@@ -84,6 +89,11 @@ public final class UpkeepCheck implements HealthCheck {
                                 .distinct()
                                 .collect(Collectors.joining(". ")));
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
+    }
+
+    /** Tells whether the host has none of the tables of this writer's backups. That does not fail the check. Does not block. */
+    public boolean areTablesLost() {
+        return lostTables.areLost();
     }
 
     /** Called after a request that may have ended a stoppage without a job. Does not block. */
@@ -104,8 +114,10 @@ public final class UpkeepCheck implements HealthCheck {
      */
     public void close(Runnable closeStores) {
         locations.forEach(SurveyedLocation::close);
-        List<Thread> threads = threads();
+        lostTables.close();
+        List<Thread> threads = new ArrayList<>(threads());
         threads.forEach(Thread::interrupt);
+        lostTables.running().ifPresent(threads::add);
         closeStores.run();
         Interrupts.join(threads, CLOSE_TIMEOUT);
     }
