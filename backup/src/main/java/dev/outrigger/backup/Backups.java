@@ -215,7 +215,9 @@ public final class Backups implements Extension, AutoCloseable {
         queue.addType(VerifyTask.TYPE, options, verify);
         queue.addType(VerifyTask.TYPE_OF_ALL, options, verify);
         queue.addType(
-                RehearsalTask.TYPE, options, task -> new RehearsalTask(services, task, topology.rehearsal()).run());
+                RehearsalTask.TYPE,
+                options,
+                task -> new RehearsalTask(services, task, topology.rehearsal(), scheduler::scheduleRepair).run());
         queue.addType(GcTask.TYPE, options, task -> new GcTask(services, task, maintenance).run());
         queue.addType(DroppedTableService.TYPE, options, droppedTables);
         queue.addType(BackupScheduler.TYPE, options, scheduler);

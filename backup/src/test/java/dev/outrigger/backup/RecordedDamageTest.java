@@ -119,6 +119,17 @@ class RecordedDamageTest {
     }
 
     @Test
+    void aManifestOutsideTheSeriesThatTimesOutKeepsNoDamageFromBeingRecorded() throws Exception {
+        node.backUp("whole");
+        pieces.delete(operator.sharedPiece());
+        node.store().setHook(StoreHooks.failing(MemoryStore.Operation.READ, "whole-cluster-metadata.json"));
+
+        node.post("/restore", operator.restoreRequest("b2"));
+
+        assertThat(damagedResults()).containsExactly("b1", "b2");
+    }
+
+    @Test
     void aRehearsalRecordsDamagedMetadata() throws Exception {
         node.store().replace(new ObjectName("users-b2-metadata.json"), new byte[1]);
 
@@ -127,11 +138,12 @@ class RecordedDamageTest {
         assertThat(damagedResults()).containsExactly("b2");
     }
 
-    @Test
-    void theVerificationOfOneBackupIsFollowedByOneNewBackup() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"verify", "prove"})
+    void newDamageOfOneBackupIsFollowedByOneNewBackup(String finder) throws Exception {
         pieces.delete(operator.sharedPiece());
 
-        operator.verify("b2");
+        operator.run("/backups/b2/" + finder);
         operator.verify("b1");
 
         assertThat(operator.listed("status").values()).containsExactlyInAnyOrder("damaged", "damaged", "completed");

@@ -171,6 +171,58 @@ class UnreadableFileTest {
     }
 
     @Test
+    void theSeriesEndsAlthoughTheDiskWasReadOnlyWhenThePieceFailed() throws Exception {
+        start(INCREMENTAL);
+        operator.backUp("b1");
+        MemoryStore.Hook piece = StoreHooks.unreadable("pieces/" + operator.sharedPiece(), badSector());
+        node.store().setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                piece.before(operation, name);
+                if (operation == Operation.PUT_IF_ABSENT || operation == Operation.REPLACE) {
+                    throw MemoryStore.refusal("Read-only file system");
+                }
+            }
+        });
+        assertThat(operator.verify("b1").object("result").optionalBoolean("stored"))
+                .hasValue(false);
+        node.store().setHook(piece);
+
+        operator.backUp("b2");
+
+        assertThat(operator.verify("b2").object("result").string("status")).isEqualTo("fine");
+    }
+
+    @Test
+    void aDryRunWarnsOfKnownDamage() throws Exception {
+        start(INCREMENTAL);
+        operator.backUp("b1");
+        breakPiece();
+        operator.verify("b1");
+
+        assertThat(node.post("/restore?dry_run=true", operator.restoreRequest("b1")))
+                .contains("b1 is listed as damaged");
+    }
+
+    @Test
+    void aScheduledVerificationThatWaitsForOneBackupReadsTheOthersOnce() throws Exception {
+        start(BackupPolicy.at(TEST_LOCATION).verifyEvery(Duration.ofDays(1)));
+        operator.backUp("b1", "b2");
+        node.store().setHook(StoreHooks.failing(Operation.READ, "-b1.tar.zst"));
+        operator.advance(Duration.ofDays(1));
+        FaultInjector steps = FaultInjector.none();
+        node.store().setHook(steps);
+
+        operator.advance(Duration.ofMinutes(5));
+
+        assertThat(steps.startedSteps())
+                .contains("READ shard-0-users-b1.tar.zst")
+                .doesNotContain("READ shard-0-users-b2.tar.zst");
+        assertThat(node.jobs("scrub").get(0).object("result").longValue("backups"))
+                .isEqualTo(2);
+    }
+
+    @Test
     void theLastVerifiedCopyStaysWhileItIsInDoubt() throws Exception {
         start(BackupPolicy.at(TEST_LOCATION).keepLast(1));
         operator.backUp("b1");

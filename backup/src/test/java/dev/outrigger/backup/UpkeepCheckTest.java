@@ -11,6 +11,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.metrics.internal.ExpositionFormat;
@@ -116,8 +117,9 @@ class UpkeepCheckTest {
         assertThat(check()).isEmpty();
     }
 
-    @Test
-    void aStoreThatRefusesDeletionsStopsRetentionUntilItsJobSucceeds() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStoreThatRefusesDeletionsStopsRetentionUntilItsJobSucceeds(boolean retried) throws Exception {
         start(POLICY.keepLast(1));
         node.store().setHook(new MemoryStore.Hook() {
             @Override
@@ -134,8 +136,66 @@ class UpkeepCheckTest {
         String retry = "/jobs/" + node.jobs("gc").get(0).string("id") + "/retry";
         assertThat(check()).contains(retry);
         node.store().setHook(StoreHooks.NONE);
-        node.post(retry, "");
+        if (retried) {
+            node.post(retry, "");
+        } else {
+            operator.advance(Duration.ofMinutes(30));
+            checkNow();
+        }
         assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void retentionThatWaitsForSixHoursIsNews() throws Exception {
+        start(POLICY.keepLast(1));
+        node.store().setHook(StoreHooks.failing(Operation.DELETE, ".tar.zst"));
+        operator.backUp("b1", "b2");
+
+        for (int i = 0; i < 80; i++) {
+            operator.advance(Duration.ofMinutes(5));
+        }
+
+        assertThat(check())
+                .contains("retention at " + TEST_LOCATION + " has waited for more than 6 hours", "no answer");
+    }
+
+    @Test
+    void aDiskThatReturnsNoFileIsNoUnreadableManifest() throws Exception {
+        start(POLICY);
+        operator.backUp("b1");
+        node.store().setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.READ) {
+                    throw new StoreFaultException("Input/output error", "disk", null);
+                }
+            }
+        });
+        assertThat(check()).isEmpty();
+
+        node.store()
+                .setHook(StoreHooks.unreadable(
+                        "b1-cluster-metadata.json", new StoreFaultException("bad sector", "disk", null)));
+        operator.advance(Duration.ofMinutes(1));
+
+        assertThat(check()).contains("bad sector", "that backup may be intact");
+    }
+
+    @Test
+    void moreDamageHidesNone() throws Exception {
+        start(BackupPolicy.at(TEST_LOCATION));
+        operator.backUp("b1", "b2");
+        node.store().delete(new ObjectName("shard-0-users-b2.tar.zst"));
+        operator.verify("b2");
+        String result =
+                node.store().list("b2-cluster-damaged-", "", 1).get(0).name().value();
+
+        node.store().setHook(StoreHooks.unreadable(result, new StoreFaultException("bad sector", "disk", null)));
+        assertThat(check()).contains("backup b2 at", "all its tables");
+        node.store().replace(new ObjectName("b1-cluster-metadata.json"), new byte[1]);
+        node.restart();
+
+        assertThat(check()).contains("damaged backups", "cannot read backup b1");
     }
 
     @Test

@@ -122,17 +122,18 @@ class SimulatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                " 76 | is canceled after a crash, with a table in place",
-                " 67 | has lost its temporary name",
-                " 57 | is not on the disk",
-                " 56 | was found damaged meanwhile",
-                "  6 | was found damaged meanwhile",
-                "  2 | continues with other recipients",
-                " 40 | Give all members the same recipients",
-                "230 | since member n2 has some",
-                " 38 | since the newest backup of this writer",
+                " 81 | is canceled after a crash, with a table in place",
+                " 50 | has lost its temporary name",
+                " 69 | is not on the disk",
+                "  1 | was found damaged meanwhile",
+                " 14 | was found damaged meanwhile",
+                "  1 | continues with other recipients",
+                "  0 | Give all members the same recipients",
+                " 44 | cannot be read: bad sector",
+                " 74 | since member n2 has some",
+                "  7 | since the newest backup of this writer",
                 "  3 | since this node may replace the writer",
-                "  1 | This node cannot restore or rehearse it"
+                " 42 | This node cannot restore or rehearse it"
             })
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
         assertThat(history(seed)).anyMatch(line -> line.contains(event));

@@ -75,7 +75,7 @@ final class BackupSeries {
     /** Tells whether somebody has found damage in the series since the attempt has joined it. The attempt may have used that piece. */
     boolean isDamaged() throws IOException {
         Optional<SeriesId> series = attempt.lock().series();
-        return series.isPresent() && repository.pieces().isDamaged(series.get());
+        return series.isPresent() && repository.hasEnded(series.get());
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.deletion;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.series.IdleWriter;
 import java.io.IOException;
@@ -26,13 +27,8 @@ public record LostWriter(String evidence, String remedy) {
     public static Optional<LostWriter> find(
             BackupContext context, BackupRepository repository, Function<String, WriterState> jobs, StoredLock lock)
             throws IOException {
-        String abort = "send DELETE /backups/" + lock.id().clientId() + "?unfinished=true&location="
-                + repository
-                        .location()
-                        .toString()
-                        .replace("%", "%25")
-                        .replace("+", "%2B")
-                        .replace("&", "%26");
+        String abort = "send DELETE /backups/" + lock.id().clientId() + "?unfinished=true&"
+                + Repositories.asQuery(repository.location());
         Optional<LockRecord> owner = lock.lock();
         if (owner.isPresent() && owner.get().nodeId().equals(context.nodeId())) {
             String job = owner.get().jobId();

@@ -20,6 +20,7 @@ import dev.outrigger.backup.internal.retention.WriterBackups;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.verify.BackupVerifier;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Proves that a backup can be restored: rehearses the restore of its tables, one at a time. If the host cannot open a table beside the live
@@ -49,13 +51,16 @@ public final class RehearsalTask extends MaintenanceTask {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final Rehearsal rehearsal;
+    private final Consumer<Location> repair;
 
     /** The backup that the attempt has chosen. */
     private Optional<BackupId> proving = Optional.empty();
 
-    public RehearsalTask(JobServices services, TaskContext task, Rehearsal rehearsal) {
+    /** @param repair called if the rehearsal finds new damage */
+    public RehearsalTask(JobServices services, TaskContext task, Rehearsal rehearsal, Consumer<Location> repair) {
         super(services, task);
         this.rehearsal = rehearsal;
+        this.repair = repair;
     }
 
     /** Rehearses the restore of one table: on this node, or on all members of a cluster. Safe for use by many threads. */
@@ -102,7 +107,7 @@ public final class RehearsalTask extends MaintenanceTask {
             Manifest backup = repository.manifests().requireLatest(proving.get());
             RejectedRequestException.requireProduct(backup, context.product().name());
             repository.files().requireKey(backup.recipients());
-            return prove(backup, repository);
+            return proveOrRepair(backup, repository);
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.RESTORING && !control.mayWait() && !control.isCanceled()) {
                 throw new RejectedRequestException(
@@ -130,11 +135,26 @@ public final class RehearsalTask extends MaintenanceTask {
                 services.protection().end(request.location(), id, control.task().id()));
     }
 
-    private TaskResult prove(Manifest backup, BackupRepository repository)
+    private TaskResult proveOrRepair(Manifest backup, BackupRepository repository)
+            throws IOException, RejectedRequestException {
+        List<VerificationName> earlier = repository.verifications().of(backup.id());
+        try {
+            return prove(backup, repository, earlier);
+        } catch (RejectedRequestException e) {
+            // In a cluster, another member may have stored the damage.
+            if (!VerificationName.anyDamaged(earlier)
+                    && VerificationName.anyDamaged(repository.verifications().of(backup.id()))) {
+                JobServices.followUp(request.location(), repair);
+            }
+            throw e;
+        }
+    }
+
+    private TaskResult prove(Manifest backup, BackupRepository repository, List<VerificationName> earlier)
             throws IOException, RejectedRequestException {
         RestoreId restore = new RestoreId(control.task().id().value());
         long begin = services.nanoTime().getAsLong();
-        List<VerificationName> earlier = repository.verifications().of(backup.id());
+
         BackupVerifier verifier = new BackupVerifier(context, repository, control);
         long compared = 0;
         List<ManifestTable> tables = restorable(smallestFirst(backup));

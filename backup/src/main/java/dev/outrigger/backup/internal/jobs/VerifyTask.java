@@ -62,7 +62,10 @@ public final class VerifyTask extends MaintenanceTask {
     private TaskResult verifyAll(BackupRepository repository) throws IOException {
         List<BackupVerifier.Verified> verified = new ArrayList<>();
         try {
-            Scrub.Result result = new Scrub(context, repository, verified::add, control).run();
+            Scrub scrub = new Scrub(context, repository, verified::add, control);
+            Scrub.Result result = control.task().waits() == 0
+                    ? scrub.run()
+                    : scrub.resume(control.task().createdAt(), context.clock().instant());
             summary.recordAllVerified(result.damaged(), result.archived());
             return TaskResult.of(json -> write(json, result));
         } finally {

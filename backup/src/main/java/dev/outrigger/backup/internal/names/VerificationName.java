@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -65,6 +66,11 @@ public record VerificationName(BackupId id, Outcome outcome, Instant time, Strin
         private String label() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /** Tells whether the results of a backup say that it is damaged. */
+    public static boolean anyDamaged(List<VerificationName> results) {
+        return results.stream().anyMatch(name -> name.outcome() == Outcome.DAMAGED);
     }
 
     /** Returns a new name. */

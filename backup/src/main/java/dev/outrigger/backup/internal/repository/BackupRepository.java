@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.pieces.StoredFile;
@@ -47,9 +48,20 @@ public final class BackupRepository implements AutoCloseable {
     private final ManifestSigner signer;
     private final Encryption encryption;
     private final DataFiles files;
+    private final UnwrittenMarks unwrittenMarks;
 
     /** @param store at the location; closed with the repository */
     public BackupRepository(Location location, ObjectStore store, ManifestSigner signer, Encryption encryption) {
+        this(location, store, signer, encryption, new UnwrittenMarks());
+    }
+
+    BackupRepository(
+            Location location,
+            ObjectStore store,
+            ManifestSigner signer,
+            Encryption encryption,
+            UnwrittenMarks unwrittenMarks) {
+        this.unwrittenMarks = unwrittenMarks;
         this.location = location;
         this.store = store;
         this.signer = signer;
@@ -103,6 +115,19 @@ public final class BackupRepository implements AutoCloseable {
 
     public ArchivedPieces archivedPieces() throws IOException {
         return new ArchivedPieces(store.pieces(), pieces());
+    }
+
+    /** Writes the mark that ends a series. If that fails, {@link #hasEnded} tries again. */
+    public void endSeries(SeriesId series) throws IOException {
+        unwrittenMarks.write(this, series);
+    }
+
+    /** Tells a backup whether a series has its mark. First writes the mark if this process has failed to. */
+    public boolean hasEnded(SeriesId series) throws IOException {
+        if (unwrittenMarks.contains(location, series)) {
+            endSeries(series);
+        }
+        return pieces().isDamaged(series);
     }
 
     public DataFiles files() {

@@ -28,6 +28,7 @@ public final class Repositories implements BackupRepository.Opener {
     private final Consumer<BackupRepository> whenOpened;
     private final String nodeId;
     private final boolean unconditionalAllowed;
+    private final UnwrittenMarks unwrittenMarks = new UnwrittenMarks();
 
     /** The capabilities of each probed location. */
     private final Map<Location, StoreCapabilities> knownCapabilities = new ConcurrentHashMap<>();
@@ -76,6 +77,12 @@ public final class Repositories implements BackupRepository.Opener {
                 : "the store of backups or the disk of this node has failed; the log has the reason";
     }
 
+    /** Returns a location as the parameter of a query, for messages. */
+    public static String asQuery(Location location) {
+        return "location="
+                + location.toString().replace("%", "%25").replace("+", "%2B").replace("&", "%26");
+    }
+
     /** Parses the location of a request. */
     public static Location parseLocation(String text) throws RejectedRequestException {
         try {
@@ -88,7 +95,8 @@ public final class Repositories implements BackupRepository.Opener {
     /** Opens the repository at a location; the caller closes it. */
     public BackupRepository open(Location location) throws IOException, RejectedRequestException {
         try {
-            BackupRepository repository = new BackupRepository(location, opener.open(location), signer, encryption);
+            BackupRepository repository =
+                    new BackupRepository(location, opener.open(location), signer, encryption, unwrittenMarks);
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {

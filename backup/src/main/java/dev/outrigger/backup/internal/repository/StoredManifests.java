@@ -8,8 +8,6 @@ import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.DataFileName;
-import dev.outrigger.backup.internal.pieces.FailedReadException;
-import dev.outrigger.backup.internal.pieces.StoredFile;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
@@ -21,6 +19,9 @@ import java.util.Optional;
 
 /** The manifests at one location. Safe for use by many threads. */
 public final class StoredManifests {
+
+    /** How the reason begins if a manifest may be intact. */
+    public static final String NOT_RETURNED = "the storage does not return the manifest: ";
 
     private final ObjectStore store;
     private final ManifestCodec codec;
@@ -69,28 +70,11 @@ public final class StoredManifests {
         try {
             return read(id);
         } catch (StoreException e) {
-            if (!isUnreadable(id, e)) {
+            if (!new UnreadableDocument(store, new BackupNames(id).manifest(), ManifestCodec.MAX_BYTES + 1)
+                    .isCauseOf(e)) {
                 throw e;
             }
-            throw new BadManifestException("the storage does not return the manifest: " + e.reason());
-        }
-    }
-
-    /** Tells whether a manifest that the store has not returned exists, and another attempt would fail too. */
-    private boolean isUnreadable(BackupId id, StoreException failure) throws IOException {
-        ObjectName name = new BackupNames(id).manifest();
-        FailedReadException.Comparison exists = () -> store.stat(name).isPresent();
-        if (failure.isPermanent()) {
-            return exists.succeeds();
-        }
-        if (!failure.mayConcernOneObject()) {
-            return false;
-        }
-        try {
-            StoredFile.of(store, name).read(ManifestCodec.MAX_BYTES + 1);
-            return false;
-        } catch (FailedReadException e) {
-            return e.persistsWhile(exists);
+            throw new BadManifestException(NOT_RETURNED + e.reason());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -105,10 +106,17 @@ public final class VerificationRecords {
         return unknown.isEmpty();
     }
 
-    /** Reads a result; empty if it is gone or malformed. */
+    /** Reads a result; empty if it is gone, malformed or unreadable. */
     public Optional<VerificationRecord> read(VerificationName name) throws IOException {
-        return store.read(name.file(), VerificationRecord.MAX_BYTES + 1)
-                .flatMap(document -> VerificationRecord.decode(document, name.id()));
+        try {
+            return store.read(name.file(), VerificationRecord.MAX_BYTES + 1)
+                    .flatMap(document -> VerificationRecord.decode(document, name.id()));
+        } catch (StoreException e) {
+            if (!new UnreadableDocument(store, name.file(), VerificationRecord.MAX_BYTES + 1).isCauseOf(e)) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     /** Stores a result under a random name, which contains the outcome. */

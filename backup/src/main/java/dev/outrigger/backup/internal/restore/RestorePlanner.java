@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.series.Series;
@@ -129,6 +130,10 @@ public final class RestorePlanner {
                     + " tables in all have what backups leave out; a dry run with table_names names it");
         }
         uncheckedPieces.ifPresent(warnings::add);
+        if (VerificationName.anyDamaged(repository.verifications().of(plan.backup()))) {
+            warnings.add("backup " + plan.backup().clientId()
+                    + " is listed as damaged, so some of its tables may not be restored");
+        }
         return warnings;
     }
 

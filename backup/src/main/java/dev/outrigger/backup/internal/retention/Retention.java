@@ -85,25 +85,21 @@ public final class Retention {
     }
 
     /**
-     * Finds the backups with a damaged table of which no newer backup has a good copy.
+     * Finds the newest backup with a table that is or may be damaged, and of which no newer backup has a good copy.
      *
      * @param backups all backups of one writer, in any order
-     * @return one such table of each, for the newest backup first
+     * @return it has only such tables
      */
-    public static Map<BackupId, TableName> unreplacedDamage(List<WriterBackup> backups) {
-        Map<BackupId, TableName> unreplaced = new LinkedHashMap<>();
+    public static Optional<WriterBackup> unreplacedDamage(List<WriterBackup> backups) {
         Set<TableName> good = new HashSet<>();
         for (WriterBackup backup :
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList()) {
-            for (TableName table : backup.tables()) {
-                if (backup.isGood(table)) {
-                    good.add(table);
-                } else if (backup.hasDamagedResult() && !good.contains(table)) {
-                    unreplaced.putIfAbsent(backup.id(), table);
-                }
+            backup.tables().stream().filter(backup::isGood).forEach(good::add);
+            if (backup.hasDamagedResult() && !good.containsAll(backup.tables())) {
+                return Optional.of(backup.without(good));
             }
         }
-        return unreplaced;
+        return Optional.empty();
     }
 
     /** Tells what to do if a table is missing on purpose. */

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -58,7 +59,7 @@ public final class Series {
     /** Does the same if member files may be lost, and so reads all manifests of the series' writer. */
     public void searchBackups(WriterName writer, Visitor visitor) throws IOException {
         Set<BackupId> ids = new LinkedHashSet<>();
-        repository.index().entries(writer).forEach(entry -> ids.add(entry.id()));
+
         try {
             members().forEach(member -> ids.add(member.id()));
         } catch (StoreException e) {
@@ -66,7 +67,24 @@ public final class Series {
                 throw e;
             }
         }
+        for (IndexEntry entry : repository.index().entries(writer)) {
+            if (!ids.contains(entry.id()) && isOfSeries(entry.id())) {
+                ids.add(entry.id());
+            }
+        }
         visit(ids, repository.manifests(), visitor);
+    }
+
+    private boolean isOfSeries(BackupId backup) throws IOException {
+        try {
+            return repository
+                    .manifests()
+                    .backup(backup)
+                    .flatMap(Manifest::series)
+                    .equals(Optional.of(id));
+        } catch (BadManifestException | StoreException e) {
+            return false; // It is most likely of another series, and must not keep this one from its results.
+        }
     }
 
     private void visit(Collection<BackupId> ids, StoredManifests manifests, Visitor visitor) throws IOException {

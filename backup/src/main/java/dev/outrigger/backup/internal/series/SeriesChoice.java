@@ -178,7 +178,7 @@ public final class SeriesChoice {
 
     /** Tells why a backup must not rest on the pieces of a series. */
     private Optional<String> whyUnsafe(SeriesId series) throws IOException {
-        if (repository.pieces().isDamaged(series) || hasDamagedMember(series)) {
+        if (repository.hasEnded(series) || hasDamagedMember(series)) {
             return Optional.of("has a damaged backup");
         }
         // The lock file tells the time and the period of the bucket. The clock of this node does not matter.

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
  * Computes the delay before a retry: ten seconds times the square of the attempts, minus a random part of up to 10%. At most an hour; at most
  * five minutes if the task waits for something outside of this process.
  */
-final class Backoff {
+public final class Backoff {
 
     private static final long UNIT_SECONDS = 10;
     private static final long MAX_SECONDS = Duration.ofHours(1).toSeconds();
@@ -35,7 +35,7 @@ final class Backoff {
     }
 
     /** Returns how long a task that had to wait a number of times has waited in all, at most. Independent of any clock. */
-    static Duration totalWait(int waits) {
+    public static Duration totalWait(int waits) {
         return Duration.ofSeconds(IntStream.rangeClosed(1, waits)
                 .mapToLong(wait -> seconds(wait, MAX_WAIT_SECONDS))
                 .sum());

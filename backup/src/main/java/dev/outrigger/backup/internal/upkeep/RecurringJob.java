@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.jobs.MaintenanceRequest;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.VerifyTask;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.internal.task.Backoff;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param name for people
  * @param failures how many in a row are a stoppage
- * @param interval between two runs, if they are scheduled
+ * @param interval between two runs, if any member of a cluster may get the next one
  */
 record RecurringJob(String type, String name, Location location, int failures, Optional<Duration> interval) {
 
@@ -36,12 +37,15 @@ record RecurringJob(String type, String name, Location location, int failures, O
     /** After one failure of a verification or a rehearsal, the next run often has another backup, or more space. */
     private static final int SCHEDULED_FAILURES = 2;
 
+    /** Retention has no schedule of its own, and the next backup may be days away, or the job of another member. */
+    private static final Duration RETENTION_RETRY = Duration.ofMinutes(30);
+
     static List<RecurringJob> of(BackupPolicies policies) {
         List<RecurringJob> all = new ArrayList<>();
         for (BackupPolicy policy : policies.policies()) {
             Location at = Location.parse(policy.location());
             if (policies.retention(at).isPresent()) {
-                all.add(new RecurringJob(GcTask.TYPE, "retention", at, 1, policy.backupInterval()));
+                all.add(new RecurringJob(GcTask.TYPE, "retention", at, 1, Optional.empty()));
             }
             if (policy.verifyEvery().isPresent()) {
                 all.add(new RecurringJob(
@@ -60,18 +64,45 @@ record RecurringJob(String type, String name, Location location, int failures, O
     }
 
     Optional<Stoppage> stoppage(Collection<Task> newestFirst, Instant now) {
+        return repeatedFailure(newestFirst, now)
+                .or(() -> unfinished(newestFirst)
+                        .filter(RecurringJob::hasWaitedLong)
+                        .findFirst()
+                        .map(job -> new Stoppage(
+                                name + " at " + location + " has waited for more than " + MAX_OUTAGE.toHours()
+                                        + " hours: " + job.lastError().orElseThrow(),
+                                "Repair the cause; job " + job.id() + " then continues by itself")));
+    }
+
+    Stream<Task> unfinished(Collection<Task> newestFirst) {
+        return runs(newestFirst.stream().filter(job -> !job.state().isFinal()).toList());
+    }
+
+    /** Tells whether this is retention, and its last job has failed a while ago. */
+    boolean needsCollection(Collection<Task> newestFirst, Instant now) {
+        return type.equals(GcTask.TYPE)
+                && runs(newestFirst)
+                        .findFirst()
+                        .filter(job -> job.state() == TaskState.FAILED
+                                && Duration.between(endOf(job), now).abs().compareTo(RETENTION_RETRY) >= 0)
+                        .isPresent();
+    }
+
+    private Optional<Stoppage> repeatedFailure(Collection<Task> newestFirst, Instant now) {
         List<Task> failed = failedInARow(newestFirst);
         if (failed.isEmpty() || isRunElsewhere(failed.get(0), newestFirst, now)) {
             return Optional.empty();
         }
         Task newest = failed.get(0);
         Instant since = endOf(failed.get(failed.size() - 1));
-        boolean lasts = Duration.between(since, endOf(newest)).compareTo(MAX_OUTAGE) >= 0;
+        boolean lasts =
+                hasWaitedLong(newest) || Duration.between(since, endOf(newest)).compareTo(MAX_OUTAGE) >= 0;
         if (!lasts && failed.stream().filter(job -> !hasWaitedInVain(job)).count() < failures) {
             return Optional.empty();
         }
         return Optional.of(new Stoppage(
-                name + " at " + location + " has failed each time since " + since.truncatedTo(ChronoUnit.SECONDS) + ": "
+                name + " at " + location + " has failed each time on this node since "
+                        + since.truncatedTo(ChronoUnit.SECONDS) + ": "
                         + newest.lastError().orElse("the log has the reason"),
                 "Repair the cause. Then send POST /jobs/" + newest.id() + "/retry, or wait for the next run"));
     }
@@ -112,6 +143,11 @@ record RecurringJob(String type, String name, Location location, int failures, O
                                 > 0)
                         .isPresent()
                 && runs(newestFirst).findFirst().equals(Optional.of(failed));
+    }
+
+    private static boolean hasWaitedLong(Task job) {
+        return job.lastError().filter(StoreException::describesWait).isPresent()
+                && Backoff.totalWait(job.waits()).compareTo(MAX_OUTAGE) > 0;
     }
 
     private static boolean hasWaitedInVain(Task job) {

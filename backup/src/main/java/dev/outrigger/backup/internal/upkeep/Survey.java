@@ -6,7 +6,10 @@ import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.retention.Retention;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Finds the stoppages that the files at one location show. Only reads. Used by one thread, once. */
 final class Survey {
@@ -60,11 +64,12 @@ final class Survey {
             repository.index().entries(context.writer()).forEach(entry -> unfinished.add(entry.id()));
             backups.forEach(backup -> unfinished.remove(backup.id()));
         } catch (BadManifestException e) {
-            if (hasRule) {
-                found.add(new Stoppage(
-                        "retention deletes nothing at " + location + ", since it cannot read " + e.getMessage(),
-                        "Give the node the key that has signed that backup, or let it accept unsigned backups."
-                                + " If the manifest is broken, delete that backup with last=true"));
+            if (hasRule || hasKnownDamage()) {
+                addUnreadable(
+                        hasRule
+                                ? "retention deletes nothing"
+                                : "the node cannot tell whether damaged backups were replaced",
+                        String.valueOf(e.getMessage()));
             }
         }
         for (BackupId id : unfinished) {
@@ -78,16 +83,34 @@ final class Survey {
         return Set.copyOf(tables);
     }
 
+    private boolean hasKnownDamage() throws IOException {
+        Set<BackupId> ids = repository.index().entries(context.writer()).stream()
+                .map(IndexEntry::id)
+                .collect(Collectors.toSet());
+        return repository.verifications().of(ids).values().stream().anyMatch(VerificationName::anyDamaged);
+    }
+
+    private void addUnreadable(String effect, String reason) {
+        found.add(
+                new Stoppage(
+                        effect + " at " + location + ", since it cannot read " + reason,
+                        reason.contains(StoredManifests.NOT_RETURNED)
+                                ? "Repair what the store reports: that backup may be intact. Delete it only if its manifest is lost for good"
+                                : "Give the node the key that has signed that backup, or let it accept unsigned backups. If the manifest is broken, delete that backup with last=true"));
+    }
+
     private void findDamage(List<WriterBackup> backups) {
-        Retention.unreplacedDamage(backups).entrySet().stream()
-                .findFirst()
-                .ifPresent(newest -> found.add(new Stoppage(
-                        "backup " + newest.getKey().clientId() + " at " + location
-                                + " is damaged, and no newer backup is known to have a good copy of table "
-                                + newest.getValue(),
-                        "Back up all tables to that location. GET /backups/"
-                                + newest.getKey().clientId()
-                                + " names the damaged files; if you have repaired them, verify that backup again")));
+        Retention.unreplacedDamage(backups).ifPresent(damaged -> {
+            String id = damaged.id().clientId();
+            String what = damaged.damagedTables().isPresent()
+                    ? "a good copy of table " + damaged.tables().get(0)
+                    : "good copies of all its tables";
+            found.add(new Stoppage(
+                    "backup " + id + " at " + location + " is damaged, and no newer backup has " + what,
+                    "Back up all tables to that location, and send PUT /dropped-tables/TABLE for each one that is gone on purpose. GET /backups/"
+                            + id + "?" + Repositories.asQuery(location)
+                            + " names the damaged files; if you have repaired them, verify that backup again"));
+        });
     }
 
     private void findHolds(List<WriterBackup> backups) {

@@ -5,12 +5,15 @@ import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.internal.task.TaskRefusedException;
+import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +44,8 @@ public final class UpkeepCheck implements HealthCheck {
     private final List<RecurringJob> recurring;
     private final BooleanSupplier started;
     private final LostTables lostTables;
+    private final MaintenanceService maintenance;
+    private final HangingJobs hanging = new HangingJobs();
 
     /**
      * Starts nothing.
@@ -50,6 +55,7 @@ public final class UpkeepCheck implements HealthCheck {
     public UpkeepCheck(
             JobServices services, MaintenanceService maintenance, TableWriter writer, BooleanSupplier started) {
         this.services = services;
+        this.maintenance = maintenance;
         this.lostTables = new LostTables(() -> writer.tables(services.backup()));
         this.locations = services.policies().locations().stream()
                 .map(location -> new SurveyedLocation(location, services, maintenance::writerState, lostTables))
@@ -77,10 +83,7 @@ public final class UpkeepCheck implements HealthCheck {
         for (SurveyedLocation each : locations) {
             each.stoppages().ifPresentOrElse(stoppages::addAll, () -> notes.add(each.location() + " is not read yet"));
         }
-        for (RecurringJob job : recurring) {
-            job.stoppage(services.queue().tasks(), services.backup().clock().instant())
-                    .ifPresent(stoppages::add);
-        }
+        stoppages.addAll(checkJobs());
         HealthResult result = stoppages.isEmpty()
                 ? HealthResult.healthy()
                 : HealthResult.unhealthy(stoppages.stream().map(Stoppage::cause).collect(Collectors.joining("; ")))
@@ -89,6 +92,25 @@ public final class UpkeepCheck implements HealthCheck {
                                 .distinct()
                                 .collect(Collectors.joining(". ")));
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
+    }
+
+    /** Also repeats retention that has failed. */
+    private List<Stoppage> checkJobs() {
+        Collection<Task> jobs = services.queue().tasks();
+        Instant now = services.backup().clock().instant();
+        List<Stoppage> found = new ArrayList<>(
+                hanging.find(recurring, jobs, services.nanoTime().getAsLong()));
+        for (RecurringJob job : recurring) {
+            job.stoppage(jobs, now).ifPresent(found::add);
+            if (started.getAsBoolean() && job.needsCollection(jobs, now)) {
+                try {
+                    maintenance.submitGcOnce(job.location());
+                } catch (TaskRefusedException | TaskStoreException e) {
+                    // The check of the state directory reports it, and the next call tries again.
+                }
+            }
+        }
+        return found;
     }
 
     /** Tells whether the host has none of the tables of this writer's backups. That does not fail the check. Does not block. */

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -20,10 +21,12 @@ import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Verifies backups, logs damage, and stores the results beside the backups.
@@ -41,6 +44,7 @@ public final class BackupVerifier {
     private final JobControl control;
     private final Verification verification;
     private final BackupRepository repository;
+    private final Set<PieceName> searched = new HashSet<>();
 
     public BackupVerifier(BackupContext context, BackupRepository repository, JobControl control) {
         this.context = context;
@@ -111,7 +115,7 @@ public final class BackupVerifier {
             return List.of();
         }
         TransferControl reading = new TransferControl(context.throttle(), bytes -> {}, control::throwIfStopped);
-        return writer.share(backup.get(), result, Optional.of(reading)).stream()
+        return writer.share(backup.get(), result, Optional.of(reading), searched).stream()
                 .filter(other -> !other.id().equals(result.id()))
                 .toList();
     }
@@ -156,7 +160,7 @@ public final class BackupVerifier {
         ResultWriter writer = new ResultWriter(context, repository, control);
         List<VerificationResult> results = new ArrayList<>();
         for (VerificationResult affected :
-                writer.share(backup.get(), VerificationResult.of(id, token, 1, found), Optional.empty())) {
+                writer.share(backup.get(), VerificationResult.of(id, token, 1, found), Optional.empty(), searched)) {
             if (affected.id().equals(id)) {
                 affected.findings().stream()
                         .filter(other -> !other.file().equals(file))

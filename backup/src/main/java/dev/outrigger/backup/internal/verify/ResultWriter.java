@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Logs and stores what a job has found out about backups. Damage of an incremental backup is stored for each backup that it affects:
@@ -90,10 +91,12 @@ public final class ResultWriter {
      * Marks the series of a damaged backup, if it has one, and stores the results of the other backups that are affected.
      *
      * @param reading present if the pieces of a damaged shard may be read
+     * @param searched the damaged pieces for which this job has stored all results; receives further ones
      * @return those results, and that of the damaged backup itself, which is not stored; none that was known
      * @throws IOException if the store fails for the moment. The own result must not be stored then, or nobody would try again
      */
-    List<VerificationResult> share(Manifest backup, VerificationResult own, Optional<TransferControl> reading)
+    List<VerificationResult> share(
+            Manifest backup, VerificationResult own, Optional<TransferControl> reading, Set<PieceName> searched)
             throws IOException {
         Optional<SeriesId> series = backup.series();
         if (series.isEmpty()) {
@@ -106,15 +109,19 @@ public final class ResultWriter {
             if (reading.isPresent()) {
                 damage.addHidden(backup, own.findings(), reading.get());
             }
-            // Otherwise each damaged backup of a series would read the lists of all others.
             if (!repository.verifications().cover(own.id(), own.findings())) {
                 damage.addMissing();
+            } else if (searched.containsAll(damage.pieces())) {
+                return List.of(); // Otherwise each damaged backup of a series would read the lists of all others.
             }
             List<VerificationResult> affected =
                     damage.unrecorded(backup.origin().map(BackupOrigin::writer).orElse(context.writer()));
             storeOthers(affected.stream()
                     .filter(result -> !result.id().equals(own.id()))
                     .toList());
+            if (storedAll && searched.size() < SharedDamage.MAX_PIECES) {
+                searched.addAll(damage.pieces());
+            }
             return affected;
         } catch (StoreException e) {
             reportRefusal(own, e);
@@ -124,7 +131,7 @@ public final class ResultWriter {
 
     private void mark(SeriesId series, VerificationResult result) throws IOException {
         try {
-            repository.pieces().add(new SeriesFile.DamageMark(series));
+            repository.endSeries(series);
         } catch (StoreException e) {
             reportRefusal(result, e);
         }

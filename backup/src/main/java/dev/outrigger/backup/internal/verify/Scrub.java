@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
@@ -18,9 +19,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 
@@ -95,6 +98,15 @@ public final class Scrub {
      * @throws IOException if the store fails. As long as it answers a listing, the other backups are verified first
      */
     public Result run() throws IOException {
+        return resume(Instant.MAX, Instant.MAX);
+    }
+
+    /**
+     * Does the same after earlier attempts, and takes over the results of the time between two instants. Otherwise a job that waits for one file
+     * would read the whole location every few minutes.
+     */
+    public Result resume(Instant from, Instant until) throws IOException {
+        Map<BackupId, VerificationName> valid = new HashMap<>();
         List<BackupId> ids = new ArrayList<>();
         Map<BackupId, Instant> verifiedAt = new HashMap<>();
         repository.forEach((file, object) -> {
@@ -102,8 +114,20 @@ public final class Scrub {
                 ids.add(manifest.id());
             } else if (file instanceof VerificationName name) {
                 verifiedAt.merge(name.id(), name.time(), BinaryOperator.maxBy(naturalOrder()));
+                valid.merge(name.id(), name, BinaryOperator.maxBy(VerificationName.VALIDITY));
             }
         });
+        Set<BackupId> done = new HashSet<>();
+        for (BackupId id : ids) {
+            VerificationName name = valid.get(id);
+            if (name != null
+                    && name.time().getEpochSecond() >= from.getEpochSecond()
+                    && !name.time().isAfter(until)
+                    && takeOver(name)) {
+                done.add(id);
+            }
+        }
+        ids.removeAll(done);
         ids.sort(Comparator.comparing(id -> verifiedAt.getOrDefault(id, Instant.MIN)));
         verifier.announceTotal(ids);
         for (BackupId id : ids) {
@@ -112,6 +136,17 @@ public final class Scrub {
         }
         throwFirst();
         return Result.of(results, archived);
+    }
+
+    private boolean takeOver(VerificationName name) throws IOException {
+        // A result without a good file may be from the finder of a shared piece, which has read nothing else.
+        Optional<VerificationResult> stored = repository
+                .verifications()
+                .read(name)
+                .map(VerificationRecord::result)
+                .filter(result -> result.fine() > 0);
+        stored.ifPresent(result -> results.add(new BackupVerifier.Verified(result, false, true, List.of())));
+        return stored.isPresent();
     }
 
     private void verify(BackupId id) throws IOException {

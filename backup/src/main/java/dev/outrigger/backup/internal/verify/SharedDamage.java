@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 final class SharedDamage {
 
     /** Bounds the memory. A backup that has none of so many damaged pieces is left to its own verification. */
-    private static final int MAX_PIECES = 10_000;
+    static final int MAX_PIECES = 10_000;
 
     private final BackupRepository repository;
     private final PieceStore pieces;
@@ -58,6 +58,10 @@ final class SharedDamage {
             reasons.put(piece, reason);
             runs.add(piece.run());
         });
+    }
+
+    Set<PieceName> pieces() {
+        return reasons.keySet();
     }
 
     /** Adds all lists and pieces that are missing. What has removed one file has mostly removed others, and a job stops at the first. */

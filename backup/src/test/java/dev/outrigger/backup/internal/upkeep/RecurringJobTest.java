@@ -10,6 +10,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskLease;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
@@ -45,7 +46,7 @@ class RecurringJobTest {
                 0,
                 day(day),
                 1,
-                Optional.empty(),
+                Optional.of(new TaskLease("worker", day(day))).filter(any -> state == TaskState.RUNNING),
                 false,
                 TaskProgress.NONE,
                 Optional.empty(),
@@ -74,6 +75,18 @@ class RecurringJobTest {
                 .isEmpty();
         assertThat(DAILY.stoppage(List.of(job(3, REQUESTED, TaskState.COMPLETED), failed(2), failed(1)), day(3)))
                 .isEmpty();
+    }
+
+    @Test
+    void aJobHangsIfItRunsForADayWithoutProgress() {
+        HangingJobs hanging = new HangingJobs();
+        long day = Duration.ofDays(1).toNanos();
+        List<Task> first = List.of(job(1, SCHEDULED, TaskState.RUNNING));
+        List<Task> second = List.of(job(2, SCHEDULED, TaskState.RUNNING));
+
+        assertThat(hanging.find(List.of(DAILY), first, 0)).isEmpty();
+        assertThat(hanging.find(List.of(DAILY), second, day)).isEmpty();
+        assertThat(hanging.find(List.of(DAILY), second, 2 * day)).hasSize(1);
     }
 
     @Test

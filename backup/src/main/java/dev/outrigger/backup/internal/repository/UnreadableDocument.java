@@ -1,0 +1,53 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.pieces.FailedReadException;
+import dev.outrigger.backup.internal.pieces.StoredFile;
+import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.util.List;
+
+/** Tells a document that the store does not return from a store that returns nothing. Safe for use by many threads. */
+record UnreadableDocument(ObjectStore store, ObjectName name, int maxBytes) {
+
+    private static final int MAX_LISTED = 100;
+
+    /** Its neighbours may be on the same bad sector. */
+    private static final int MAX_COMPARED = 5;
+
+    /** Tells whether the document exists, and another read would fail like the last one. */
+    boolean isCauseOf(StoreException failure) throws IOException {
+        if (failure.isPermanent()) {
+            return store.stat(name).isPresent();
+        }
+        if (!failure.mayConcernOneObject()) {
+            return false;
+        }
+        try {
+            StoredFile.of(store, name).read(maxBytes);
+            return false;
+        } catch (FailedReadException e) {
+            return e.persistsWhile(this::isAnotherReadable);
+        }
+    }
+
+    private boolean isAnotherReadable() throws IOException {
+        List<StoredObject> others = store.list("", "", MAX_LISTED).stream()
+                .filter(other -> other.bytes() > 0 && !other.name().equals(name))
+                .limit(MAX_COMPARED)
+                .toList();
+        for (StoredObject other : others) {
+            try {
+                if (StoredFile.of(store, other.name()).read(1).isPresent()) {
+                    return true;
+                }
+            } catch (FailedReadException | ArchivedObjectsException e) {
+                // The next one may be readable.
+            }
+        }
+        return false;
+    }
+}
