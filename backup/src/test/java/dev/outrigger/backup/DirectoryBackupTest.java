@@ -16,9 +16,13 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.ops.health.RunFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -413,6 +417,19 @@ class DirectoryBackupTest {
         stop();
         start(settings().tables("orders"::equals));
         assertThat(backUp("b3").string("status")).isEqualTo("completed");
+    }
+
+    @Test
+    void theRunFileAndASocketBesideTheStateAreNoData() throws Exception {
+        state = data.resolve("ops");
+        RunFile.open(state).close();
+        start(settings());
+        assertThat(tablesOf(backUp("b1"))).containsExactly("orders completed");
+
+        try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            listener.bind(UnixDomainSocketAddress.of(state.resolve("s")));
+            assertThat(tablesOf(backUp("b2"))).containsExactly("orders completed");
+        }
     }
 
     @Test

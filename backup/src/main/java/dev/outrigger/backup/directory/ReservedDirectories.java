@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,9 @@ import java.util.stream.Stream;
 final class ReservedDirectories {
 
     static final String LOST_AND_FOUND = "lost+found";
+
+    /** What the sidecar writes with {@code runFile}, often into the state directory. */
+    private static final Set<String> RUN_FILES = Set.of("outrigger-run.json", "outrigger-run.json.lock");
 
     private final Path root;
     private final Path realRoot;
@@ -92,10 +96,22 @@ final class ReservedDirectories {
             return directories.stream().anyMatch(directory -> directory.startsWith(target));
         }
         String name = String.valueOf(path.getFileName());
+        if (RUN_FILES.contains(name) || isSpecial(path)) {
+            return true;
+        }
         return name.startsWith(".")
                 && files.stream()
                         .anyMatch(
                                 file -> file.resolveSibling(path.getFileName()).equals(path));
+    }
+
+    /** Tells whether a file is a socket, such as that of a listener, a pipe or a device. */
+    private static boolean isSpecial(Path path) {
+        try {
+            return Files.readAttributes(path, BasicFileAttributes.class).isOther();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Returns why each entry is no table. */
