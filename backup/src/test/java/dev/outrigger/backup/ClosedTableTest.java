@@ -88,6 +88,20 @@ class ClosedTableTest {
     }
 
     @Test
+    void jobsSayThatTheTableIsClosedIfTheHostThrowsAnError() throws Exception {
+        start(DirectoryTables.builder(directory.resolve("data"), this::closeTable, table -> {
+            if (!unopenable.isEmpty()) {
+                throw new UnsatisfiedLinkError("no engine");
+            }
+        }));
+        backUp("b1");
+        unopenable.add("one");
+
+        assertThat(backUp("b2") + awaitEnd(restore()).string("last_error"))
+                .contains("a backup has closed table orders", "a restore has closed table orders");
+    }
+
+    @Test
     void aNodeWithAnotherTableStaysReady() throws Exception {
         write("users", "other");
         closeByBackup();

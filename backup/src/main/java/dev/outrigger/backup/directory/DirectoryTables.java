@@ -260,6 +260,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             putInPlace(staged);
         } catch (Exception e) {
             throw data.reopening.explain(table, e);
+        } catch (LinkageError | AssertionError e) {
+            throw data.reopening.explain(table, e);
         } finally {
             data.reopening.resume(table);
         }

@@ -100,6 +100,8 @@ final class LiveTable {
             return closeAndRun(reason, action);
         } catch (Exception e) {
             throw reopening.explain(name, e);
+        } catch (LinkageError | AssertionError e) {
+            throw reopening.explain(name, e);
         } finally {
             reopening.resume(name);
         }

@@ -117,6 +117,15 @@ final class Reopening implements ClosedTables {
         return new TableException(own + reason.get(), failure);
     }
 
+    /** Does the same for an error of the host. Throws it if the table is open. */
+    Exception explain(TableName table, Error failure) {
+        Optional<String> reason = reasonOf(table);
+        if (reason.isEmpty()) {
+            throw failure;
+        }
+        return new TableException(reason.get(), failure);
+    }
+
     /** Lets no try begin until {@link #resume}, and waits for one that runs. */
     synchronized void suspend(TableName table) throws InterruptedException {
         suspended.add(table);
