@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -148,7 +149,7 @@ class ClosedTableTest {
 
         assertThat(backUp("b3")).contains("a backup has closed table orders");
         String accepted = restore();
-        await().until(() -> threads("outrigger-task").anyMatch(ClosedTableTest::waitsInCommit));
+        await().until(() -> threads("outrigger-task").anyMatch(thread -> waitsIn(thread, "commit")));
         assertThat(closings).hasValue(0);
         assertThat(tables.tables()).hasSize(1);
         hang.countDown();
@@ -158,6 +159,32 @@ class ClosedTableTest {
         awaitNoTries();
         assertThat(retried).containsExactly("two");
         assertThat(open).containsEntry("orders", "one");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBackupBehindATryThatHangsWithTheLockKeepsNoRestoreFromBeingAccepted(boolean isShared) throws Exception {
+        Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
+        inRetry = table -> hang.await();
+        start(settings()
+                .writeLock(table -> locks.computeIfAbsent(isShared ? "" : table.value(), any -> new ReentrantLock())));
+        backUp("b1");
+        write("users", "other");
+        unopenable.add("one");
+        awaitEnd(restore());
+        await().until(() -> !retried.isEmpty());
+
+        CompletableFuture<String> backup = CompletableFuture.supplyAsync(() -> backUp("b2"));
+        await().until(() -> backup.isDone() || threads("outrigger-").anyMatch(thread -> waitsIn(thread, "snapshots?")));
+
+        assertThat(locks.values()).noneMatch(ReentrantLock::hasQueuedThreads);
+        if (!isShared) {
+            assertThat(backup.get()).contains("partial", "a restore has closed table orders");
+        }
+        String accepted = restore();
+        unopenable.clear();
+        hang.countDown();
+        assertThat(awaitEnd(accepted).string("state")).isEqualTo("completed");
     }
 
     @Test
@@ -291,9 +318,9 @@ class ClosedTableTest {
                 .filter(thread -> thread.getName().startsWith(prefix));
     }
 
-    private static boolean waitsInCommit(Thread thread) {
+    private static boolean waitsIn(Thread thread, String method) {
         return Stream.of(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getMethodName().equals("commit"))
+                        .anyMatch(frame -> frame.getMethodName().matches(method))
                 && thread.getState() == Thread.State.WAITING;
     }
 }

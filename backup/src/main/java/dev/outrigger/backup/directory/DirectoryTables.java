@@ -204,11 +204,23 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     private Map<TableName, TableSnapshot> take(List<LiveTable> tables) throws Exception {
         createTemporary();
+        List<TableName> suspended = new ArrayList<>();
         try (SnapshotGroup group = new SnapshotGroup(settings, tables)) {
             group.begin(temporary);
+            // A try holds the host's lock. To wait for that under the lock of this would block the jobs of all tables.
+            for (LiveTable table : tables) {
+                if (tables.size() == 1) {
+                    data.reopening.suspendNow(table.name);
+                } else { // The other tables need that lock too, and must not fail for a short try.
+                    data.reopening.suspend(table.name);
+                }
+                suspended.add(table.name);
+            }
             synchronized (this) {
                 return group.take();
             }
+        } finally {
+            suspended.forEach(data.reopening::resume);
         }
     }
 

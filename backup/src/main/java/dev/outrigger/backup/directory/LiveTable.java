@@ -89,12 +89,11 @@ final class LiveTable {
     }
 
     /**
-     * Runs an action while the host has closed the table.
+     * Runs an action while the host has closed the table. The caller has suspended the tries to open it.
      *
      * @param reason why the table cannot stay open, and which setting avoids that
      */
     <T> T closed(String reason, Callable<T> action) throws Exception {
-        reopening.suspendNow(name);
         try {
             reopening.prepare(name);
             return closeAndRun(reason, action);
@@ -102,8 +101,6 @@ final class LiveTable {
             throw reopening.explain(name, e);
         } catch (LinkageError | AssertionError e) {
             throw reopening.explain(name, e);
-        } finally {
-            reopening.resume(name);
         }
     }
 

@@ -131,7 +131,7 @@ final class Reopening implements ClosedTables {
         suspended.add(table);
         try {
             if (opening.contains(table)) {
-                LOG.info("A restore of table {} waits until the call of the host that opens it returns", table);
+                LOG.info("A job waits until the call of the host that opens table {} returns", table);
             }
             while (opening.contains(table)) {
                 wait();
