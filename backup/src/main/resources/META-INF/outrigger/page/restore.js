@@ -130,6 +130,9 @@ async function plan(backup, tables) {
 /** @type {(answer: DryRun) => string[]} */
 const added = ({ tables }) => tables.filter(table => table.status === 'triggered' && table.replaces === false).map(table => table.name);
 
+/** @type {(warning: string) => string} */
+const sentence = warning => warning.charAt(0).toUpperCase() + warning.slice(1) + (warning.endsWith('.') ? '' : '.');
+
 /** @type {(backup: Backup, tables: string[], answer: DryRun) => Promise<string>} */
 async function effects(backup, tables, answer) {
     const { download_bytes: download, usable_bytes: usable, estimated_seconds: seconds, warnings } = answer;
@@ -139,7 +142,7 @@ async function effects(backup, tables, answer) {
     const time = dateTime(backup.timestamp);
     const others = backup.tables.length - tables.length;
     const text = [
-        warnings?.join(' '),
+        warnings?.map(sentence).join(' '),
         replaced.length && `This replaces the data of ${some(replaced, 5)} with that of ${time}. What was written since then is lost.`,
         added(answer).length && `This brings back ${some(added(answer), 5)} as of ${time}.`,
         left.length && `It leaves out ${some(left.map(table => table.name))}${left[0].error ? `: ${left[0].error}` : ''}.`,
