@@ -25,7 +25,8 @@ import { ago, bytes, count, dateTime, duration } from './text.js';
  * @property {string} created_at
  * @property {string | null} finished_at
  * @property {Progress} progress
- * @property {{ backup_id?: string, location?: string, status?: string, proven_by?: string, depth?: string, series?: string, tables?: any[] } | null} result
+ * @property {{ backup_id?: string, location?: string, status?: string, proven_by?: string, depth?: string, series?: string,
+ *     tables?: any[], warnings?: string[] } | null} result
  * @property {string} [backup_id]
  * @property {string} [location]
  * @property {boolean} [dry_run]
@@ -187,6 +188,7 @@ export function render(state) {
             Size: job.result?.series && sizes(/** @type {import('./catalog.js').Backup} */ (job.result)),
             Error: job.last_error,
             Tables: results(job),
+            Warnings: job.result?.warnings?.join('. '),
             Parts: job.parts && parts(job),
         }),
         !ended && progress(job.progress),
