@@ -58,6 +58,9 @@ final class Simulation {
     private final List<String> history = new ArrayList<>();
     private int started;
 
+    /** A turn can run within another process, whose job may catch what the checks throw. */
+    private Violation violation;
+
     /** The process that has its turn now. */
     private SimulatedProcess active;
 
@@ -382,13 +385,25 @@ final class Simulation {
         active = waiting;
         place.takeDisturbedLinks().forEach(this::note);
         history.add("  " + process + ": " + process.state());
-        checks.check(turn.deleter());
+        check(turn.deleter());
         lostRecipients.check();
         if (process.isEnded()) {
             running.remove(turn);
             process.requireExpectedEnd();
             turn.job().filter(job -> job.continuesAfter(process)).ifPresent(this::repeat);
         }
+    }
+
+    private void check(Deleter deleter) throws IOException {
+        if (violation == null) {
+            try {
+                checks.check(deleter);
+                return;
+            } catch (Violation found) {
+                violation = found;
+            }
+        }
+        throw violation;
     }
 
     /** Users often cancel a job whose attempt has failed. */
