@@ -30,12 +30,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The host cannot open a table that a backup or a restore has closed. */
+@Tag("integration")
 class ClosedTableTest {
 
     private final Set<String> unopenable = ConcurrentHashMap.newKeySet();
