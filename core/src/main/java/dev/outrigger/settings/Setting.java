@@ -51,7 +51,49 @@ public enum Setting {
     /** The storage class of archives. */
     S3_STORAGE_CLASS("a name such as STANDARD_IA"),
     /** Whether a node without recipients backs up in clear where encryption was in use. */
-    BACKUP_ALLOW_CLEAR("true or false");
+    BACKUP_ALLOW_CLEAR("true or false"),
+    /** The location of the backup policy. */
+    BACKUP_LOCATION("file:///directory or s3://bucket/prefix"),
+    /** The times of scheduled backups. */
+    BACKUP_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
+    /** The interval of scheduled backups. */
+    BACKUP_EVERY("a duration of a second or more, such as 6h, or none"),
+    /** The time zone of schedules and of retention by the calendar. */
+    BACKUP_TIME_ZONE("a time zone such as Europe/Berlin or UTC"),
+    /** The times at which all backups are verified. */
+    BACKUP_VERIFY_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
+    /** The times at which a restore is rehearsed. */
+    BACKUP_PROVE_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
+    /** The largest random delay of a scheduled backup. */
+    BACKUP_RANDOM_DELAY("a duration such as 10m, or none"),
+    /** How late a scheduled run may still begin. */
+    BACKUP_LATEST_DELAY("a duration of a minute or more, such as 2h, or none"),
+    /** How many of the newest backups are kept. */
+    BACKUP_KEEP_LAST("a number >= 1, or none"),
+    /** How long all backups are kept. */
+    BACKUP_KEEP_FOR("a duration such as 14d, or none"),
+    /** Of how many days one backup is kept. */
+    BACKUP_KEEP_DAILY("a number, or none"),
+    /** Of how many weeks one backup is kept. */
+    BACKUP_KEEP_WEEKLY("a number, or none"),
+    /** Of how many months one backup is kept. */
+    BACKUP_KEEP_MONTHLY("a number, or none"),
+    /** Of how many years one backup is kept. */
+    BACKUP_KEEP_YEARLY("a number, or none"),
+    /** How many incremental backups share their data at most. */
+    BACKUP_INCREMENTAL("the number of backups in a series, 2 to 100, or none"),
+    /** Whether schedules and retention rules are paused. */
+    BACKUP_PAUSED("true or false"),
+    /** The file with the public keys to which backups are encrypted. */
+    BACKUP_RECIPIENTS_FILE("a file with public keys of age, or none"),
+    /** The file with the private keys that decrypt backups. */
+    BACKUP_IDENTITY_FILE("a file of age-keygen, or none"),
+    /** The file with the key that signs backups. */
+    BACKUP_SIGNING_KEY_FILE("a file with a key, or none"),
+    /** The files with other keys whose signatures are accepted. */
+    BACKUP_ACCEPT_SIGNING_KEY_FILE("files separated by commas, or none"),
+    /** Whether a node with a signing key restores backups without a signature. */
+    BACKUP_ACCEPT_UNSIGNED("true or false");
 
     private final String expected;
 

@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.store.Location;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 
 /**
  * Schedules the backups at one location: how often they are made and verified, and how long they are kept. Immutable:
@@ -16,7 +18,7 @@ import java.util.OptionalInt;
  *
  * @param location of the backups
  * @param rule the name of the retention rule
- * @param backupInterval the time between two backups; empty for no scheduled backups
+ * @param backupInterval the time between two backups; empty if they have no interval
  * @param jitter the largest random delay of a backup, so that not all nodes start at the same time
  * @param verifyEvery the time between two verifications of all backups; empty for none
  * @param proveEvery the time between two rehearsals of a restore; empty for none
@@ -24,6 +26,8 @@ import java.util.OptionalInt;
  * @param keepFor how long to keep backups; empty for no limit
  * @param seriesLength how many {@linkplain #incremental incremental} backups share their data at most; empty if each
  *     backup is whole
+ * @param times the schedules by the calendar
+ * @param keepPeriods the retention by the calendar
  */
 public record BackupPolicy(
         String location,
@@ -34,7 +38,9 @@ public record BackupPolicy(
         Optional<Duration> proveEvery,
         OptionalInt keepLast,
         Optional<Duration> keepFor,
-        OptionalInt seriesLength) {
+        OptionalInt seriesLength,
+        PlannedTimes times,
+        KeptPeriods keepPeriods) {
 
     private static final String DEFAULT_RULE = "default";
     private static final int MAX_SERIES_LENGTH = 100;
@@ -45,7 +51,7 @@ public record BackupPolicy(
 
     /**
      * @throws IllegalArgumentException if the location is malformed, a duration is below a second or above a hundred
-     *     years, or a number is out of range
+     *     years, a number is out of range, or a job has both an interval and times
      */
     public BackupPolicy {
         location = Location.parse(location).toString();
@@ -54,6 +60,10 @@ public record BackupPolicy(
         requireInRange("verify every", verifyEvery);
         requireInRange("prove every", proveEvery);
         requireInRange("keep for", keepFor);
+        requireOneSchedule("backup", backupInterval, times.backups());
+        requireOneSchedule("verify", verifyEvery, times.verifications());
+        requireOneSchedule("prove", proveEvery, times.rehearsals());
+        requireNonNull(keepPeriods, "keepPeriods");
         requireNonNull(keepLast, "keepLast");
         requireNonNull(jitter, "jitter");
         if (jitter.isNegative() || jitter.compareTo(MAX) > 0) {
@@ -69,7 +79,32 @@ public record BackupPolicy(
         }
     }
 
-    /** Creates a policy whose backups are whole. */
+    /** Creates a policy without a calendar. */
+    public BackupPolicy(
+            String location,
+            String rule,
+            Optional<Duration> backupInterval,
+            Duration jitter,
+            Optional<Duration> verifyEvery,
+            Optional<Duration> proveEvery,
+            OptionalInt keepLast,
+            Optional<Duration> keepFor,
+            OptionalInt seriesLength) {
+        this(
+                location,
+                rule,
+                backupInterval,
+                jitter,
+                verifyEvery,
+                proveEvery,
+                keepLast,
+                keepFor,
+                seriesLength,
+                PlannedTimes.NONE,
+                KeptPeriods.NONE);
+    }
+
+    /** Creates a policy without a calendar, whose backups are whole. */
     public BackupPolicy(
             String location,
             String rule,
@@ -111,25 +146,84 @@ public record BackupPolicy(
      *     {@code BackupsBuilder.policy} throws an {@link IllegalArgumentException} for another name
      */
     public BackupPolicy rule(String name) {
-        return new BackupPolicy(
-                location, name, backupInterval, jitter, verifyEvery, proveEvery, keepLast, keepFor, seriesLength);
+        return with(draft -> draft.rule = name);
+    }
+
+    /**
+     * Makes a backup of all tables at times of the calendar, in the {@linkplain #timeZone time zone} of this policy.
+     * Replaces {@link #backupEvery}, and keeps the random delay.
+     *
+     * <p>Default: backups are made only on request.
+     *
+     * <p>A time that daylight saving skips or repeats runs once. If the node was down at a planned time, it makes one
+     * backup at its start, unless that is later than the {@linkplain #latestDelay latest delay}.
+     *
+     * @param when a time of each day such as {@code 02:00}, or a cron expression of five fields as Kubernetes has it,
+     *     such as {@code 0 2 * * 1-5}
+     * @throws IllegalArgumentException if the text is neither, or names a day that does not exist
+     */
+    public BackupPolicy backupAt(String when) {
+        return backupAt(when, jitter);
+    }
+
+    /**
+     * Makes a backup of all tables at times of the calendar, each after a random delay.
+     *
+     * @param when written as for {@link #backupAt(String)}
+     * @param newJitter the largest random delay that is added to a planned time, from 0 to a hundred years. A delay
+     *     always ends before the next planned time
+     * @throws IllegalArgumentException if the text is malformed, or the delay is out of range
+     */
+    public BackupPolicy backupAt(String when, Duration newJitter) {
+        return with(draft -> {
+            draft.backupTimes = Optional.of(when);
+            draft.backupInterval = Optional.empty();
+            draft.jitter = newJitter;
+        });
+    }
+
+    /**
+     * Sets the time zone of the schedules, and of the days, weeks, months and years of retention.
+     *
+     * <p>Default: UTC, whatever the zone of the machine.
+     */
+    public BackupPolicy timeZone(ZoneId zone) {
+        return with(draft -> draft.zone = zone);
+    }
+
+    /**
+     * Leaves out a scheduled run that cannot begin in time, for example because the node was down. Use this if a backup
+     * closes the engine, which must not happen during the day. A backup that is left out is reported as one that did
+     * not happen. A run that has begun in time is not stopped.
+     *
+     * <p>Default: a run that was missed is made once, however late.
+     *
+     * @param delay counts from the planned time with its random delay; at least a minute
+     * @throws IllegalArgumentException if the delay is shorter
+     */
+    public BackupPolicy latestDelay(Duration delay) {
+        return with(draft -> draft.latestDelay = Optional.of(delay));
     }
 
     /**
      * Makes a backup of all tables at regular intervals. The interval decides how much data the loss of the node can
      * cost. The first backup is made one interval after the first start, and the schedule survives a restart.
+     * Replaces {@link #backupAt(String)}.
      *
      * <p>Default: backups are made only on request.
      *
      * @param interval the time between two backups, from a second to a hundred years
-     * @param newJitter the largest random delay that is added to the interval, from 0 to a hundred years. It keeps many
-     *     nodes from starting their backups at the same time
+     * @param newJitter the largest random delay that is added to each planned time, from 0 to a hundred years. It keeps
+     *     many nodes from starting their backups at the same time. A delay always ends before the next planned time
      * @throws IllegalArgumentException if a duration is out of range
      */
     public BackupPolicy backupEvery(Duration interval, Duration newJitter) {
         Optional<Duration> every = Optional.of(requireNonNull(interval, "interval"));
-        return new BackupPolicy(
-                location, rule, every, newJitter, verifyEvery, proveEvery, keepLast, keepFor, seriesLength);
+        return with(draft -> {
+            draft.backupInterval = every;
+            draft.backupTimes = Optional.empty();
+            draft.jitter = newJitter;
+        });
     }
 
     /**
@@ -143,8 +237,23 @@ public record BackupPolicy(
      */
     public BackupPolicy verifyEvery(Duration interval) {
         Optional<Duration> every = Optional.of(requireNonNull(interval, "interval"));
-        return new BackupPolicy(
-                location, rule, backupInterval, jitter, every, proveEvery, keepLast, keepFor, seriesLength);
+        return with(draft -> {
+            draft.verifyEvery = every;
+            draft.verifyTimes = Optional.empty();
+        });
+    }
+
+    /**
+     * Verifies all backups at times of the calendar. Replaces {@link #verifyEvery(Duration)}, which names the cost.
+     *
+     * @param when written as for {@link #backupAt(String)}
+     * @throws IllegalArgumentException if the text is malformed
+     */
+    public BackupPolicy verifyAt(String when) {
+        return with(draft -> {
+            draft.verifyTimes = Optional.of(when);
+            draft.verifyEvery = Optional.empty();
+        });
     }
 
     /**
@@ -163,29 +272,36 @@ public record BackupPolicy(
      */
     public BackupPolicy proveEvery(Duration interval) {
         Optional<Duration> every = Optional.of(requireNonNull(interval, "interval"));
-        return new BackupPolicy(
-                location, rule, backupInterval, jitter, verifyEvery, every, keepLast, keepFor, seriesLength);
+        return with(draft -> {
+            draft.proveEvery = every;
+            draft.proveTimes = Optional.empty();
+        });
     }
 
     /**
-     * Deletes a backup when its rule has this many newer backups that are not known to be damaged. If
-     * {@link #keepFor(Duration)} is set too, a backup stays as long as one of the two keeps it.
+     * Rehearses a restore at times of the calendar. Replaces {@link #proveEvery(Duration)}, which says what a rehearsal
+     * needs.
+     *
+     * @param when written as for {@link #backupAt(String)}
+     * @throws IllegalArgumentException if the text is malformed
+     */
+    public BackupPolicy proveAt(String when) {
+        return with(draft -> {
+            draft.proveTimes = Optional.of(when);
+            draft.proveEvery = Optional.empty();
+        });
+    }
+
+    /**
+     * Deletes a backup when its rule has this many newer backups that are not known to be damaged. If the policy
+     * has several settings that keep backups, a backup stays as long as one of them keeps it.
      *
      * <p>Default: the number of backups has no limit.
      *
      * @throws IllegalArgumentException if the count is less than 1
      */
     public BackupPolicy keepLast(int count) {
-        return new BackupPolicy(
-                location,
-                rule,
-                backupInterval,
-                jitter,
-                verifyEvery,
-                proveEvery,
-                OptionalInt.of(count),
-                keepFor,
-                seriesLength);
+        return with(draft -> draft.keepLast = OptionalInt.of(count));
     }
 
     /**
@@ -195,15 +311,61 @@ public record BackupPolicy(
      *
      * <p>A clock can be wrong, so age alone never deletes a backup. It also stays until there are as many newer good
      * backups as the schedule makes in this duration. Therefore {@code BackupsBuilder.policy} throws an
-     * {@link IllegalArgumentException} if the policy has neither {@link #backupEvery} nor {@link #keepLast(int)}.
+     * {@link IllegalArgumentException} if the policy has neither a schedule of backups nor {@link #keepLast(int)}.
      *
      * @param duration from a second to a hundred years
      * @throws IllegalArgumentException if the duration is out of range
      */
     public BackupPolicy keepFor(Duration duration) {
         Optional<Duration> limit = Optional.of(requireNonNull(duration, "duration"));
-        return new BackupPolicy(
-                location, rule, backupInterval, jitter, verifyEvery, proveEvery, keepLast, limit, seriesLength);
+        return with(draft -> draft.keepFor = limit);
+    }
+
+    /**
+     * Keeps the newest good backup of each of the last days that have one, in the {@linkplain #timeZone time zone} of
+     * this policy. Days without a backup do not count. While there are fewer such days, the oldest backup stays too. A
+     * backup that no setting of this policy keeps is deleted.
+     *
+     * <p>Default: 0, which keeps none for this reason.
+     *
+     * @throws IllegalArgumentException if the number is negative
+     */
+    public BackupPolicy keepDaily(int days) {
+        return with(draft -> draft.daily = days);
+    }
+
+    /**
+     * Keeps one backup of each of the last weeks that have one, as {@link #keepDaily} does for days.
+     * A week begins on Monday, as in ISO 8601.
+     *
+     * <p>Default: 0, which keeps none for this reason.
+     *
+     * @throws IllegalArgumentException if the number is negative
+     */
+    public BackupPolicy keepWeekly(int weeks) {
+        return with(draft -> draft.weekly = weeks);
+    }
+
+    /**
+     * Keeps one backup of each of the last months that have one, as {@link #keepDaily} does for days.
+     *
+     * <p>Default: 0, which keeps none for this reason.
+     *
+     * @throws IllegalArgumentException if the number is negative
+     */
+    public BackupPolicy keepMonthly(int months) {
+        return with(draft -> draft.monthly = months);
+    }
+
+    /**
+     * Keeps one backup of each of the last years that have one, as {@link #keepDaily} does for days.
+     *
+     * <p>Default: 0, which keeps none for this reason.
+     *
+     * @throws IllegalArgumentException if the number is negative
+     */
+    public BackupPolicy keepYearly(int years) {
+        return with(draft -> draft.yearly = years);
     }
 
     /**
@@ -221,8 +383,20 @@ public record BackupPolicy(
      * @throws IllegalArgumentException if the number is out of range
      */
     public BackupPolicy incremental(int n) {
-        return new BackupPolicy(
-                location, rule, backupInterval, jitter, verifyEvery, proveEvery, keepLast, keepFor, OptionalInt.of(n));
+        return with(draft -> draft.seriesLength = OptionalInt.of(n));
+    }
+
+    private BackupPolicy with(Consumer<PolicyDraft> change) {
+        PolicyDraft draft = new PolicyDraft(this);
+        change.accept(draft);
+        return draft.toPolicy();
+    }
+
+    private static void requireOneSchedule(String job, Optional<Duration> interval, Optional<String> when) {
+        if (interval.isPresent() && when.isPresent()) {
+            throw new IllegalArgumentException(
+                    job + " at: '" + when.get() + "' (expected: either times or an interval, not both)");
+        }
     }
 
     private static void requireInRange(String name, Optional<Duration> duration) {

@@ -1,0 +1,28 @@
+package dev.outrigger.backup.internal.calendar;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/** The planned times of a job that recurs. Immutable. */
+public sealed interface Schedule permits IntervalSchedule, CalendarSchedule {
+
+    /** Returns the schedule that has the times or the interval; empty if there are neither. */
+    static Optional<Schedule> of(Optional<Duration> interval, Optional<String> times, ZoneId zone) {
+        return times.<Schedule>map(text -> new CalendarSchedule(text, zone))
+                .or(() -> interval.map(IntervalSchedule::new));
+    }
+
+    /** Returns the first planned time after a time. An interval counts from there. */
+    Instant next(Instant after);
+
+    /** Returns the last planned time that is not after now, or the given planned time if no other has followed it yet. */
+    Instant latest(Instant planned, Instant now);
+
+    /** Returns how many runs are planned in a duration that ends at a time, that time included. */
+    long runsIn(Duration duration, Instant end);
+
+    /** Returns words such as {@code every 6h} or {@code at 02:00 (UTC)}. */
+    String describe();
+}

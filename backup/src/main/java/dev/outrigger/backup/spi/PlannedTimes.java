@@ -1,0 +1,43 @@
+package dev.outrigger.backup.spi;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.outrigger.backup.internal.calendar.CronExpression;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/**
+ * The times at which the jobs of a {@link BackupPolicy} run. The setters of the policy create it. Immutable.
+ *
+ * @param zone of these times, and of retention by the calendar
+ * @param backups as {@link BackupPolicy#backupAt(String)} takes them; empty if they have an interval or no schedule
+ * @param verifications the same for verifications
+ * @param rehearsals the same for rehearsals
+ * @param latestDelay how late a run may still begin; empty for no limit
+ */
+public record PlannedTimes(
+        ZoneId zone,
+        Optional<String> backups,
+        Optional<String> verifications,
+        Optional<String> rehearsals,
+        Optional<Duration> latestDelay) {
+
+    /** No job begins exactly on time, so a shorter limit would leave out the runs of a healthy node. */
+    private static final Duration MIN_LATEST_DELAY = Duration.ofMinutes(1);
+
+    static final PlannedTimes NONE =
+            new PlannedTimes(ZoneId.of("UTC"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** @throws IllegalArgumentException if times are malformed, or the delay is below a minute */
+    public PlannedTimes {
+        requireNonNull(zone, "zone");
+        backups.ifPresent(CronExpression::parse);
+        verifications.ifPresent(CronExpression::parse);
+        rehearsals.ifPresent(CronExpression::parse);
+        if (latestDelay.isPresent() && latestDelay.get().compareTo(MIN_LATEST_DELAY) < 0) {
+            throw new IllegalArgumentException(
+                    "latest delay: " + latestDelay.get() + " (expected: >= " + MIN_LATEST_DELAY + ")");
+        }
+    }
+}
