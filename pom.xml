@@ -95,6 +95,8 @@
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.4.0</awaitility.version>
         <axe-core.version>4.11.1</axe-core.version>
+        <!-- Only the reference of a test. Schedules do not use it, since it leaves out a time that daylight saving skips. -->
+        <cron-utils.version>9.2.1</cron-utils.version>
         <envoy-api.version>1.0.49</envoy-api.version>
         <jmx-exporter.version>1.0.1</jmx-exporter.version>
         <jmh.version>1.37</jmh.version>
@@ -359,6 +361,11 @@
                 <groupId>org.awaitility</groupId>
                 <artifactId>awaitility</artifactId>
                 <version>${awaitility.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.cronutils</groupId>
+                <artifactId>cron-utils</artifactId>
+                <version>${cron-utils.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.junit</groupId>

@@ -71,6 +71,11 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>com.cronutils</groupId>
+            <artifactId>cron-utils</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-test-support</artifactId>
             <scope>test</scope>

@@ -97,7 +97,11 @@ groups:
       - alert: BackupTooOld
         # The members of a cluster back up together. For nodes that each have backups of their own, write "instance" instead of "job".
         # Only the member that made a backup knows when, and it may be down or gone. The alert ends when the range has no sample left.
-        expr: time() - max by (job) (max_over_time(outrigger_backup_last_success_timestamp_seconds[15d])) > 2 * 86400
+        # The second part excuses the gaps of a schedule, such as a weekend.
+        expr: >-
+          time() - max by (job) (max_over_time(outrigger_backup_last_success_timestamp_seconds[15d])) > 2 * 86400
+          unless max by (job) (max_over_time(outrigger_backup_last_success_timestamp_seconds[15d]))
+          >= max by (job) (outrigger_backup_expected_timestamp_seconds{type="backup"})
         for: 1h
         labels:
           severity: warning
@@ -118,7 +122,10 @@ groups:
 
       - alert: BackupNotProven
         # 0 means that no restore was ever rehearsed. Only the member that did it knows when, and it may be down.
-        expr: (max by (job) (max_over_time(outrigger_backup_proven_timestamp_seconds[15d])) > 0) < time() - 8 * 86400
+        expr: >-
+          (max by (job) (max_over_time(outrigger_backup_proven_timestamp_seconds[15d])) > 0) < time() - 8 * 86400
+          unless max by (job) (max_over_time(outrigger_backup_proven_timestamp_seconds[15d]))
+          >= max by (job) (outrigger_backup_expected_timestamp_seconds{type="prove"})
         for: 1h
         labels:
           severity: warning

@@ -361,6 +361,26 @@ tests:
               summary: 'db has had no complete backup for two days'
               description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
               runbook: 'docs/troubleshooting.md#backuptooold'
+  # Backups on weekdays, from Friday at 02:00 on. The weekend is no reason for an alert; the backup of Monday fails, and has a day to succeed.
+  - interval: 5m
+    input_series:
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n1:8080"}'
+        values: '60x1200'
+      - series: 'outrigger_backup_expected_timestamp_seconds{job="db", instance="n1:8080", type="backup"}'
+        values: '-86400x287 0x863 259200x48'
+    alert_rule_test:
+      - eval_time: 71h
+        alertname: BackupTooOld
+      - eval_time: 95h
+        alertname: BackupTooOld
+      - eval_time: 98h
+        alertname: BackupTooOld
+        exp_alerts:
+          - exp_labels: {job: 'db', severity: 'warning'}
+            exp_annotations:
+              summary: 'db has had no complete backup for two days'
+              description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
+              runbook: 'docs/troubleshooting.md#backuptooold'
   # The member that made the last backup is down an hour later.
   - interval: 5m
     input_series:

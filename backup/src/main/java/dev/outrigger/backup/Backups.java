@@ -208,7 +208,8 @@ public final class Backups implements Extension, AutoCloseable {
                         topology.tableWriter(),
                         waitingBackups,
                         maintenance,
-                        guard)
+                        guard,
+                        scheduler.whyLate(task.task()))
                 .run();
         TaskHandler verify = task -> new VerifyTask(services, task, scheduler::scheduleRepair).run();
         queue.addType(BackupTask.TYPE, options.withCleanupOnCancel(), backup);
@@ -252,9 +253,13 @@ public final class Backups implements Extension, AutoCloseable {
                 .check(UpkeepCheck.NAME, UpkeepCheck.OPTIONS, upkeepCheck)
                 .routes(this::routes)
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
-                .prefixedMetrics(sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest::metric))
+                .prefixedMetrics(
+                        sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest::metric, scheduler.report()::metric))
                 .statusLine("note", ReplacementRoutes.statusLine(search::note, upkeepCheck::areTablesLost))
-                .statusLine("backup", () -> metrics.lastBackup(latest.describeFailures()))
+                .statusLine(
+                        "backup",
+                        () -> metrics.lastBackup(latest.describeFailures())
+                                + scheduler.report().outlook())
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);
@@ -285,7 +290,12 @@ public final class Backups implements Extension, AutoCloseable {
                 .filter(job -> job.state() == TaskState.COMPLETED)
                 .map(Task::updatedAt)
                 .max(Comparator.naturalOrder());
-        return new BackupOverview.Node(services.backup().writer(), scheduler.nextBackup(), restoredAt, search.note());
+        return new BackupOverview.Node(
+                services.backup().writer(),
+                scheduler.report().nextBackup(),
+                policies.paused(),
+                restoredAt,
+                search.note());
     }
 
     /** Returns all locations that this node knows. */
@@ -335,7 +345,7 @@ public final class Backups implements Extension, AutoCloseable {
         if (started && !scheduled) {
             schedule();
         } else if (started) {
-            scheduler.resumeCanceled();
+            scheduler.maintain();
         }
     }
 

@@ -50,8 +50,9 @@ import java.util.regex.Pattern;
 /**
  * Configures and opens {@link Backups}. {@link Backups#builder} creates one.
  *
- * <p>At least one {@link #root} is required, and every other setting has a default. With the defaults, the node makes a
- * backup only on request, neither signs nor encrypts it, and keeps it until an operator deletes it.
+ * <p>A {@link #root} is required, from the code or from the {@linkplain #settings operator's settings}. Every other
+ * setting has a default. With the defaults, the node makes a backup only on request, neither signs nor encrypts it, and
+ * keeps it until an operator deletes it.
  *
  * <p>Each method checks its own arguments at once. {@link #open()} checks whether the settings fit together, and
  * nothing is opened before that. No argument may be {@code null}. A builder is not thread-safe.
@@ -76,6 +77,7 @@ public final class BackupsBuilder {
     final List<Location> roots = new ArrayList<>();
     final Map<String, HostTask> hostTasks = new LinkedHashMap<>();
     BackupPolicies policies = new BackupPolicies(List.of());
+    private final OperatorPolicy operatorPolicy = new OperatorPolicy();
     private final List<Location> onlyRead = new ArrayList<>();
     private S3Settings s3 = S3Settings.builder().build();
     private final List<OperatorS3Settings> operatorS3 = new ArrayList<>();
@@ -165,6 +167,7 @@ public final class BackupsBuilder {
         OperatorS3Settings operator = new OperatorS3Settings(settings);
         s3 = operator.replace(s3);
         operatorS3.add(0, operator);
+        operatorPolicy.read(settings);
         return this;
     }
 
@@ -394,7 +397,7 @@ public final class BackupsBuilder {
      * the policy schedules rehearsals of encrypted backups and {@link #decryptWith} was not called.
      *
      * @throws IllegalArgumentException if the location already has a policy, if the name of the retention rule is
-     *     malformed, or if the policy has {@code keepFor} with neither {@code backupEvery} nor {@code keepLast}
+     *     malformed, or if the policy has {@code keepFor} with neither a schedule nor {@code keepLast}
      */
     public BackupsBuilder policy(BackupPolicy policy) {
         List<BackupPolicy> more = new ArrayList<>(policies.policies());
@@ -578,6 +581,10 @@ public final class BackupsBuilder {
      *     of zstd cannot be loaded
      */
     public Backups open() throws IOException {
+        if (roots.isEmpty()) {
+            operatorPolicy.location().ifPresent(roots::add);
+        }
+        policies = operatorPolicy.applyTo(policies.policies(), roots);
         RequiredLibraries.check(roots, keys.needJagged());
         BackupsValidation.check(this);
         OwnDirectories.reserve(this);

@@ -1,10 +1,14 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.calendar.DurationText;
 import dev.outrigger.backup.internal.retention.RetentionRule;
+import dev.outrigger.backup.internal.schedule.ScheduledJob;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.log.Log;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Checks what no single setter of a {@link BackupsBuilder} can: whether its settings fit together. */
 final class BackupsValidation {
@@ -34,10 +38,13 @@ final class BackupsValidation {
                 throw new IllegalArgumentException(
                         "policy: '" + location + "' (expected: at or under one of the roots " + settings.roots + ")");
             }
-            if (policy.backupInterval().isPresent() && settings.isOnlyRead(location)) {
-                throw new IllegalArgumentException(
-                        "policy: '" + location + "' is only read (expected: no backupEvery there, or no onlyRead)");
+            if (ScheduledJob.Kind.BACKUP.scheduleIn(policy).isPresent()
+                    && !settings.policies.paused()
+                    && settings.isOnlyRead(location)) {
+                throw new IllegalArgumentException("policy: '" + location
+                        + "' is only read (expected: no scheduled backups there, or no onlyRead)");
             }
+            requireRoomForJitter(policy);
             settings.policies.retention(location).ifPresent(rule -> warnOfOneSeries(policy, rule));
         }
     }
@@ -51,6 +58,15 @@ final class BackupsValidation {
                     policy.location(),
                     rule.newerBackups(),
                     length);
+        }
+    }
+
+    private static void requireRoomForJitter(BackupPolicy policy) {
+        Optional<Duration> latest = policy.times().latestDelay();
+        if (latest.isPresent() && latest.get().compareTo(policy.jitter().plusMinutes(1)) < 0) {
+            throw new IllegalArgumentException("latest delay: " + DurationText.of(latest.get())
+                    + " (expected: at least a minute more than the random delay of " + DurationText.of(policy.jitter())
+                    + ", since both count from the planned time)");
         }
     }
 

@@ -46,6 +46,8 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @property {string} writer that of this node
  * @property {{ message: string, since: string, backups: (Reference & { timestamp: string, size_bytes: number })[] }} [replacement]
  * @property {string | null} next_backup_at
+ * @property {string} [next_backup_local]
+ * @property {boolean} [paused]
  * @property {string | null} restored_at
  * @property {string} [latest_failure]
  * @property {string} [latest_failure_at]

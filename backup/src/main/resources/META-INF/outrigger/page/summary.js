@@ -78,10 +78,18 @@ const doubt = catalog =>
 const made = (backup, catalog) =>
     `made ${ago(backup.timestamp)}${isBeforeRestore(backup, catalog) ? ', before the last restore' : ''}${backup.key_missing ? ', no key here' : ''}`;
 
+/** @type {(catalog: Catalog) => string} */
+function outlook({ paused, next_backup_at: next, next_backup_local: local }) {
+    if (paused) {
+        return 'Backups are paused: nothing scheduled runs, and no rule deletes.';
+    }
+    return next ? `Next ${until(next)}, at ${local}.` : 'None is scheduled.';
+}
+
 /** @type {(catalog: Catalog) => string[]} */
 function lastGood(catalog) {
-    const { backups, next_backup_at: next, latest_failure: failure, latest_failure_at: at } = catalog;
-    const schedule = (next ? `Next ${until(next)}.` : 'None is scheduled.') + (failure ? ` The latest, ${ago(at)}, ${failure}` : '');
+    const { backups, latest_failure: failure, latest_failure_at: at } = catalog;
+    const schedule = outlook(catalog) + (failure ? ` The latest, ${ago(at)}, ${failure}` : '');
     if (catalog.replacement) {
         return ['See the note', `What this new node has backed up may lack the older data. ${schedule}`, ALL];
     }

@@ -113,7 +113,7 @@ class LatestBackupTest {
                 assertThat(Instant.parse(answer.string("latest_failure_at"))).isEqualTo(at);
                 assertThat(answer.string("latest_failure_location")).isEqualTo(TEST_LOCATION);
             }
-            assertThat(line()).endsWith("; " + sentence);
+            assertThat(line()).contains("; " + sentence);
             assertThat(node.sidecar.checks.get("backup-latest").check().message())
                     .contains(sentence);
             assertThat(failureMetrics()).containsExactly(METRIC + "{reason=\"" + reason + "\"} " + at.getEpochSecond());
@@ -123,7 +123,7 @@ class LatestBackupTest {
 
     private void assertNothingShown() throws Exception {
         assertThat(failure()).isEmpty();
-        assertThat(line()).doesNotContain(";");
+        assertThat(line()).doesNotContain("; the backup of");
         assertThat(node.sidecar.checks.get("backup-latest").check()).isEqualTo(HealthResult.healthy());
         assertThat(failureMetrics()).isEmpty();
     }

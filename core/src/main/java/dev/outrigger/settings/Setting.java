@@ -105,8 +105,12 @@ public enum Setting {
         return expected;
     }
 
-    boolean isList() {
-        return expected.contains("commas");
+    /** Tells whether a value has parts, so that an error must say which of them is wrong. */
+    boolean hasParts() {
+        return expected.contains("commas")
+                || expected.contains("cron")
+                || this == BACKUP_LOCATION
+                || this == BACKUP_KEEP_FOR;
     }
 
     /** Returns the name in maps and files. */

@@ -143,7 +143,7 @@ public final class Settings {
         String message = value.name + ": '" + shown + "' (expected: " + setting.expected() + ")";
         String detail = cause == null ? "" : String.valueOf(cause.getMessage());
         boolean mayShow = shown.equals(value.text) || setting == Setting.BACKUP_ROOTS; // A root's error has no text.
-        if (setting.isList() && mayShow && detail.contains("(expected: ")) {
+        if (setting.hasParts() && mayShow && detail.contains("(expected: ")) {
             message += "; " + detail; // Names the item, and what is wrong with it.
         }
         return new IllegalArgumentException(value.place + visible(message), cause);

@@ -198,8 +198,9 @@ public record BackupPolicy(
      *
      * <p>Default: a run that was missed is made once, however late.
      *
-     * @param delay counts from the planned time with its random delay; at least a minute
-     * @throws IllegalArgumentException if the delay is shorter
+     * @param delay counts from the planned time. {@code BackupsBuilder.open()} throws an
+     *     {@link IllegalArgumentException} unless it exceeds the random delay by a minute
+     * @throws IllegalArgumentException if the delay is below a minute
      */
     public BackupPolicy latestDelay(Duration delay) {
         return with(draft -> draft.latestDelay = Optional.of(delay));

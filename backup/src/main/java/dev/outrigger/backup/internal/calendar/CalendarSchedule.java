@@ -36,12 +36,17 @@ public final class CalendarSchedule implements Schedule {
 
     @Override
     public Instant latest(Instant planned, Instant now) {
+        Instant last = earliestLastRun(now);
+        return last.isAfter(planned) ? last : planned;
+    }
+
+    @Override
+    public Instant earliestLastRun(Instant now) {
         // Begins a day later, since a clock that goes back at midnight returns to the day before.
         return Stream.iterate(dayOf(now).plusDays(1), day -> day.minusDays(1))
                 .flatMap(day -> timesOf(day).filter(time -> !time.isAfter(now)).max(Comparator.naturalOrder()).stream())
                 .findFirst()
-                .filter(planned::isBefore)
-                .orElse(planned);
+                .orElseThrow();
     }
 
     @Override
@@ -67,6 +72,11 @@ public final class CalendarSchedule implements Schedule {
                 .filter(time -> time.isAfter(start) && !time.isAfter(end))
                 .distinct()
                 .count();
+    }
+
+    @Override
+    public boolean followsWallClock() {
+        return true;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.calendar;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /**
  * Planned times that follow each other at a fixed interval.
@@ -12,7 +13,7 @@ public record IntervalSchedule(Duration interval) implements Schedule {
 
     @Override
     public Instant next(Instant after) {
-        return after.plus(interval);
+        return after.plus(interval).truncatedTo(ChronoUnit.MILLIS); // As it is stored.
     }
 
     @Override
@@ -28,7 +29,17 @@ public record IntervalSchedule(Duration interval) implements Schedule {
     }
 
     @Override
+    public Instant earliestLastRun(Instant now) {
+        return now.minus(interval);
+    }
+
+    @Override
+    public boolean followsWallClock() {
+        return false;
+    }
+
+    @Override
     public String describe() {
-        return "every " + interval;
+        return "every " + DurationText.of(interval);
     }
 }

@@ -11,8 +11,8 @@ final class OtherDialects {
             "a time such as 02:00, or the five fields minute, hour, day, month and weekday, such as '0 2 * * 1-5'";
 
     /** The first field is the second. AWS has six fields too, but its last is the year, so its question mark is in another place. */
-    private static final Pattern WITH_SECONDS =
-            Pattern.compile("\\d+ ((?:[-\\d*/,]+ ){2}[-\\d*/,?]+ [-\\w*/,]+ (?:[-\\d*/,?]|[a-zA-Z]{3})+)( \\*)?");
+    private static final Pattern WITH_SECONDS = Pattern.compile(
+            "\\d+ ((?:[-\\d*/,]+ ){2}[-\\d*/,?]+ [-\\w*/,]+ (?i:[-\\d*/,?]|sun|mon|tue|wed|thu|fri|sat)+)( \\*)?");
 
     private OtherDialects() {}
 

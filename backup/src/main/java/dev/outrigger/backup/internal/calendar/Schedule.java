@@ -20,6 +20,12 @@ public sealed interface Schedule permits IntervalSchedule, CalendarSchedule {
     /** Returns the last planned time that is not after now, or the given planned time if no other has followed it yet. */
     Instant latest(Instant planned, Instant now);
 
+    /** Returns a time since which at least one run was planned. For a calendar it is the last planned time. */
+    Instant earliestLastRun(Instant now);
+
+    /** Tells whether runs wait for a time of the wall clock. Otherwise they wait for time to pass, whatever that clock shows. */
+    boolean followsWallClock();
+
     /** Returns how many runs are planned in a duration that ends at a time, that time included. */
     long runsIn(Duration duration, Instant end);
 

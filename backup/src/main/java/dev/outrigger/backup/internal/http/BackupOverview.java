@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.replacement.ReplacementNote;
 import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.schedule.NextBackup;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.log.Log;
@@ -84,11 +85,13 @@ public final class BackupOverview {
      * What a reader must know about this node to judge its backups.
      *
      * @param nextBackup when the next scheduled backup is due on this node
+     * @param paused whether schedules and retention rules are paused
      * @param restoredAt when the last restore has completed that was requested from this node
      */
     public record Node(
             WriterName writer,
-            Optional<Instant> nextBackup,
+            Optional<NextBackup> nextBackup,
+            boolean paused,
             Optional<Instant> restoredAt,
             Optional<ReplacementNote> note) {}
 

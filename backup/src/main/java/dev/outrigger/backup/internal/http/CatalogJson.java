@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.schedule.EndedBackup;
+import dev.outrigger.backup.internal.schedule.NextBackup;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
 import java.time.Instant;
@@ -51,9 +52,15 @@ final class CatalogJson {
                             result.locations().entrySet(),
                             (fields, location) -> fields.field("location", location.getKey())
                                     .field("error", location.getValue().orElse(null)))
-                    .field("next_backup_at", result.node().nextBackup().orElse(null))
+                    .field(
+                            "next_backup_at",
+                            result.node().nextBackup().map(NextBackup::at).orElse(null))
                     .field("writer", result.node().writer().value())
                     .field("restored_at", result.node().restoredAt().orElse(null));
+            result.node().nextBackup().ifPresent(next -> json.field("next_backup_local", next.local()));
+            if (result.node().paused()) {
+                json.field("paused", true);
+            }
             result.node().note().ifPresent(note -> json.object("replacement", note::write));
             writeBelow(json, result.below());
             writeFailure(json, failure);

@@ -123,6 +123,8 @@ public final class CatalogRoutes {
                             .optional("locations_below", JsonSchema.listOf(JsonSchema.string()))
                             .optional("locations_below_complete", JsonSchema.bool())
                             .optional("next_backup_at", JsonSchema.time().nullable())
+                            .optional("next_backup_local", JsonSchema.string())
+                            .optional("paused", JsonSchema.bool())
                             .optional("writer", JsonSchema.string())
                             .optional("restored_at", JsonSchema.time().nullable())
                             .optional("replacement", ReplacementRoutes.NOTE)

@@ -35,21 +35,27 @@ public final class BackupTask extends JobAttempt {
     private final WaitingBackups waiting;
     private final MaintenanceService maintenance;
     private final Optional<ClearTextGuard> guard;
+    private final Optional<String> whyLate;
 
-    /** @param guard empty if backups in clear are always allowed */
+    /**
+     * @param guard empty if backups in clear are always allowed
+     * @param whyLate empty unless the schedule no longer lets this backup begin
+     */
     public BackupTask(
             JobServices services,
             TaskControl control,
             TableWriter writer,
             WaitingBackups waiting,
             MaintenanceService maintenance,
-            Optional<ClearTextGuard> guard) {
+            Optional<ClearTextGuard> guard,
+            Optional<String> whyLate) {
         super(services, control);
         this.request = BackupRequest.decode(control.task().payload());
         this.writer = writer;
         this.waiting = waiting;
         this.maintenance = maintenance;
         this.guard = guard;
+        this.whyLate = whyLate;
     }
 
     /** Returns the location of a job of this type; empty for other jobs. */
@@ -62,6 +68,11 @@ public final class BackupTask extends JobAttempt {
     @Override
     protected TaskResult attempt() throws IOException, RejectedRequestException, TaskFailure {
         SavedOutcome.clear(control);
+        if (whyLate.isPresent() && !control.isCanceled()) {
+            TaskFailure late = TaskFailure.terminal(whyLate.get());
+            cleanUp(late);
+            throw late;
+        }
         BackupOutcome outcome = write();
         String document = new String(BackupJson.outcome(outcome, control.task().id()), UTF_8);
         if (outcome.outcome() == JobOutcome.FAILED) {

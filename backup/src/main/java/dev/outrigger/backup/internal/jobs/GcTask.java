@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.deletion.GcResult;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
+import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.internal.retention.RetentionRule;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.json.JsonWriter;
@@ -46,7 +47,7 @@ public final class GcTask extends MaintenanceTask {
         }
         Optional<BackupSelection> selection = request.selection();
         Optional<RetentionRule> rule =
-                selection.isPresent() ? Optional.empty() : services.policies().retention(request.location());
+                selection.isPresent() ? Optional.empty() : services.policies().activeRetention(request.location());
         Long lastCollection = null;
         if (!request.dryRun()) {
             services.repositories().probe(repository);
@@ -75,9 +76,19 @@ public final class GcTask extends MaintenanceTask {
         summary.recordAllVerified(stored.verifications().damaged(), List.of());
         CompletedRehearsal.read(stored, context.writer()).ifPresent(summary::recordRehearsal);
         return TaskResult.of(json -> {
-            write(json, collected, repository.caveats(), expiration.skipped().filter(any -> rule.isPresent()));
+            write(
+                    json,
+                    collected,
+                    repository.caveats(),
+                    expiration.skipped().filter(any -> rule.isPresent()).or(this::pauseWarning));
             writeExpired(json, expired, rule);
         });
+    }
+
+    private Optional<String> pauseWarning() {
+        return services.policies().paused() && request.selection().isEmpty()
+                ? Optional.of(BackupPolicies.PAUSED)
+                : Optional.empty();
     }
 
     private GcResult collect(List<BackupId> expired, BackupRepository repository) throws IOException {

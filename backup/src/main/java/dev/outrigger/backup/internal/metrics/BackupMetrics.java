@@ -141,12 +141,15 @@ public final class BackupMetrics {
      * Returns the metrics of backups and restores, whose names begin with a prefix.
      *
      * @param latestFailure creates the metric of the latest backup from its name
+     * @param expectedRuns creates the metric of the schedules from its name
      */
-    public MetricsSource metrics(String prefix, Function<String, MetricFamily> latestFailure) {
+    public MetricsSource metrics(
+            String prefix, Function<String, MetricFamily> latestFailure, Function<String, MetricFamily> expectedRuns) {
         List<MetricFamily> families = new ArrayList<>(backup.families(
                 prefix + "_backup", "backups", "Bytes that backups have read, before compression, changed or not."));
         families.addAll(restore.families(prefix + "_restore", "restores", "Bytes transferred by restores."));
         families.add(latestFailure.apply(prefix + "_backup_latest_failure_timestamp_seconds"));
+        families.add(expectedRuns.apply(prefix + "_backup_expected_timestamp_seconds"));
         families.add(MetricFamily.ofEach(
                 MetricType.GAUGE,
                 prefix + "_backup_shards",

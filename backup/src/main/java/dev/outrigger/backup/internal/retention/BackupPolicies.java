@@ -13,8 +13,13 @@ import java.util.Set;
  * The backup policies of all locations. Immutable.
  *
  * @param policies at most one for each location
+ * @param paused whether an operator has stopped all schedules and retention rules
  */
-public record BackupPolicies(List<BackupPolicy> policies) {
+public record BackupPolicies(List<BackupPolicy> policies, boolean paused) {
+
+    /** Tells people of the pause. */
+    public static final String PAUSED =
+            "backups are paused by the setting backup-paused: nothing scheduled runs, and no rule deletes";
 
     /** @throws IllegalArgumentException if a location has two policies, or a retention rule is malformed */
     public BackupPolicies {
@@ -27,6 +32,11 @@ public record BackupPolicies(List<BackupPolicy> policies) {
             }
             RetentionRule.of(policy);
         }
+    }
+
+    /** Creates policies that are not paused. */
+    public BackupPolicies(List<BackupPolicy> policies) {
+        this(policies, false);
     }
 
     public Optional<BackupPolicy> at(Location location) {
@@ -43,6 +53,11 @@ public record BackupPolicies(List<BackupPolicy> policies) {
     /** Returns the retention rule of a location, if it has one. */
     public Optional<RetentionRule> retention(Location location) {
         return at(location).flatMap(RetentionRule::of);
+    }
+
+    /** Returns the retention rule that may delete backups at a location now. */
+    public Optional<RetentionRule> activeRetention(Location location) {
+        return paused ? Optional.empty() : retention(location);
     }
 
     /** Returns how many backups of a rule share their pieces at a location; 0 if they are whole. */

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.schedule;
 
+import dev.outrigger.backup.internal.calendar.Schedule;
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.jobs.BackupService;
 import dev.outrigger.backup.internal.jobs.BackupTask;
@@ -7,6 +9,7 @@ import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.MaintenanceRequest;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.VerifyTask;
+import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.internal.task.TaskQueue;
@@ -18,26 +21,25 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskHandler;
+import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
- * Starts scheduled backups, scrubs and rehearsals. The next run is a task with a due time. So it survives a restart, and no thread waits for it. Safe
- * for use by many threads. The members of a cluster share one schedule, by {@link #mayRun}.
+ * Starts scheduled backups, scrubs and rehearsals. A {@link RunPlanner} records the next runs. Safe for use by many threads. The members of a
+ * cluster share one schedule, by {@link #claim}.
  *
  * <p>The id of a scheduled backup is its time and four random bytes. So ids differ between nodes that share a location, and within one
  * second.
@@ -47,8 +49,14 @@ public class BackupScheduler implements TaskHandler {
     public static final String TYPE = "schedule";
 
     private static final Log LOG = Log.of("outrigger.backup");
-    /** A last run is in the future if it is later than this: the clocks of a cluster's members differ a little. */
+    /** Clocks differ by less than this without being wrong: those of a cluster's members, or the wall clock and the monotonic one. */
     static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofMinutes(1);
+
+    /** A schedule waits for a clock that was set back by less than this. To wait longer would cost too many backups. */
+    static final Duration MAX_SETBACK = Duration.ofDays(1);
+
+    /** What a task saves when an operator retries it. It then runs at once, beside the schedule. */
+    static final String REQUESTED = "requested";
 
     private static final String ID_PREFIX = "auto-";
     private static final DateTimeFormatter TIME =
@@ -58,6 +66,9 @@ public class BackupScheduler implements TaskHandler {
     private final InstantSource clock;
     private final TaskQueue queue;
     private final BackupService backups;
+    private final BackupMetrics metrics;
+    private final RunPlanner planner;
+    private final ScheduleReport report;
     private final RandomGenerator random = new SecureRandom();
 
     public BackupScheduler(JobServices services, BackupService backups) {
@@ -65,104 +76,164 @@ public class BackupScheduler implements TaskHandler {
         this.clock = services.backup().clock();
         this.queue = services.queue();
         this.backups = backups;
+        this.metrics = services.metrics();
+        this.planner = new RunPlanner(policies, queue);
+        this.report = new ScheduleReport(policies, planner, clock);
     }
 
-    /**
-     * Adapts the scheduled tasks to the policies. Each job of a policy that has no pending task is due one interval from now. Tasks that no
-     * policy wants, or not as late, are canceled. If the last run lies in the future, a clock was wrong, and the next run is due now.
-     */
+    public ScheduleReport report() {
+        return report;
+    }
+
+    /** Adapts the recorded runs to the policies, and logs these. A pause also cancels what the schedule had begun before the restart. */
     public void updateSchedule() {
-        pendingTasks().forEach(this::update);
-        recurringJobs().forEach(job -> ensureNextScheduled(job, clock.instant()));
+        if (policies.paused()) {
+            queue.tasks().stream()
+                    .filter(task -> !task.state().isFinal() && hasBegun(task))
+                    .forEach(planner::cancel);
+        }
+        planner.start();
+        report.log();
     }
 
-    /** Schedules the next run of each job whose task an operator has canceled, one interval from now. That must not end all backups. */
-    public void resumeCanceled() {
+    private static boolean hasBegun(Task task) {
+        return switch (task.type()) {
+            case BackupTask.TYPE -> hasMade(BackupRequest.decode(task.payload()).id());
+            case VerifyTask.TYPE_OF_ALL, RehearsalTask.TYPE ->
+                MaintenanceRequest.decode(task.payload()).backup().isEmpty();
+            default -> false;
+        };
+    }
+
+    /** Keeps the schedule going after a run was canceled, or the clock was set. Called every few seconds. */
+    public void maintain() {
         try {
-            recurringJobs()
-                    .filter(job -> !isActive(
-                            TYPE, task -> ScheduledJob.decode(task.payload()).equals(Optional.of(job))))
-                    .forEach(job -> ensureNextScheduled(job, clock.instant()));
+            planner.maintain();
         } catch (TaskRefusedException | TaskStoreException e) {
             LOG.debug("The next scheduled job cannot be recorded now", e);
         }
     }
 
-    private Stream<ScheduledJob> recurringJobs() {
-        return policies.locations().stream()
-                .flatMap(location -> Stream.of(ScheduledJob.Kind.values())
-                        .filter(ScheduledJob.Kind::isRecurring)
-                        .map(kind -> new ScheduledJob(kind, location)))
-                .filter(job -> job.interval(policies).isPresent());
-    }
-
-    private void update(Task task) {
-        Optional<ScheduledJob> job = ScheduledJob.decode(task.payload());
-        Optional<Duration> latest = job.flatMap(known -> known.maxInterval(policies));
-        if (latest.isPresent() && isInFuture(task.createdAt(), job.get())) {
-            queue.enqueue(TaskRequest.of(TYPE, task.payload()));
-            queue.cancel(task.id());
-        } else if (latest.isEmpty() || task.due().isAfter(clock.instant().plus(latest.get()))) {
-            queue.cancel(task.id());
-        }
-    }
-
-    /** Tells whether the last run of a job lies in the future, and reports it. */
-    protected final boolean isInFuture(Instant last, ScheduledJob job) {
-        boolean future = last.isAfter(clock.instant().plus(MAX_CLOCK_DIFFERENCE));
-        if (future) {
+    /** Tells whether the last run of a job lies so far in the future that the schedule does not wait for it, and reports that. */
+    protected static boolean isFarAhead(Instant last, ScheduledJob job, Instant now) {
+        boolean ahead = !last.isBefore(now.plus(MAX_SETBACK));
+        if (ahead) {
             LOG.warn(
                     "The last run of '{}' was at {}, which is in the future: a clock is or was wrong. It runs now",
                     job.encode(),
                     last);
         }
-        return future;
-    }
-
-    /** Returns when the next scheduled backup is due on this node; empty if none is scheduled. */
-    public Optional<Instant> nextBackup() {
-        return pendingTasks().stream()
-                .filter(task -> ScheduledJob.decode(task.payload())
-                        .filter(job -> job.kind() == ScheduledJob.Kind.BACKUP)
-                        .isPresent())
-                .map(Task::due)
-                .min(Comparator.naturalOrder());
+        return ahead;
     }
 
     /** Schedules a backup at once at a location where a backup is damaged, if a policy wants backups there. */
     public void scheduleRepair(Location location) {
         ScheduledJob job = new ScheduledJob(ScheduledJob.Kind.REPAIR, location);
-        if (job.interval(policies).isPresent() && !isPending(job, this::isDue)) {
+        if (timing(job).isPresent() && planner.waiting(job).isEmpty()) {
             queue.enqueue(TaskRequest.of(TYPE, job.encode()));
         }
     }
 
-    private boolean isDue(Task task) {
-        return !task.due().isAfter(clock.instant());
+    private Optional<Timing> timing(ScheduledJob job) {
+        return planner.timing(
+                job.kind().makesBackup() ? new ScheduledJob(ScheduledJob.Kind.BACKUP, job.location()) : job);
     }
 
     @Override
     public final TaskResult run(TaskContext context) throws TaskFailure {
-        ScheduledJob job = ScheduledJob.decode(context.task().payload())
+        PlannedRun run = PlannedRun.of(context.task())
                 .orElseThrow(() -> TaskFailure.terminal("this is nothing that is done by the clock"));
-        if (job.interval(policies).isEmpty()) {
-            return TaskResult.none(); // The policy was removed.
+        ScheduledJob job = run.job();
+        Optional<Timing> timing = timing(job);
+        if (timing.isEmpty()) {
+            return TaskResult.none(); // The policy was removed or paused.
         }
-        if (job.kind().isRecurring() && !mayRun(context, job, clock.instant())) {
-            return TaskResult.none();
-        }
-        switch (job.kind()) {
-            case BACKUP, REPAIR -> submitBackup(context, job.location());
-            case SCRUB -> submitOnce(VerifyTask.TYPE_OF_ALL, job.location());
-            case PROVE -> submitOnce(RehearsalTask.TYPE, job.location());
+        boolean isDecided = !job.kind().isRecurring() || context.saved().isPresent();
+        if (isDecided || mayRun(context, run, timing.get())) {
+            switch (job.kind()) {
+                case BACKUP, REPAIR -> submitBackup(context, job.location());
+                case SCRUB -> submitOnce(VerifyTask.TYPE_OF_ALL, job.location());
+                case PROVE -> submitOnce(RehearsalTask.TYPE, job.location());
+            }
         }
         return TaskResult.none();
     }
 
-    /** Schedules the next run, whatever the result of this one, and tells whether this run may start. */
-    protected boolean mayRun(TaskContext context, ScheduledJob job, Instant now) throws TaskFailure {
-        ensureNextScheduled(job, now);
-        return true;
+    /** Plans the next run, whatever the result of this one, and tells whether this run may start. */
+    private boolean mayRun(TaskContext context, PlannedRun run, Timing timing) throws TaskFailure {
+        Instant now = clock.instant();
+        Schedule schedule = timing.schedule();
+        if (schedule.followsWallClock() && now.isBefore(run.planned())) {
+            planner.planAgain(run, timing);
+            return false;
+        }
+        // An interval has passed even if the clock was set back. Of several runs that were missed, the last one is
+        // made.
+        Instant planned =
+                now.plus(MAX_CLOCK_DIFFERENCE).isBefore(run.planned()) ? now : schedule.latest(run.planned(), now);
+        Optional<Instant> ofAnother = Optional.empty();
+        try {
+            ofAnother = claim(run.job(), schedule, planned, context.task().id());
+        } catch (IOException e) {
+            if (!context.mayWait()) {
+                recordFailure(run.job(), now);
+            }
+            throw TaskFailure.waiting("the plan store of the cluster does not answer", e);
+        } finally {
+            planner.planAfter(run.job(), timing, ofAnother.orElse(planned));
+        }
+        Optional<String> late = timing.whyLate(planned, now);
+        if (ofAnother.isEmpty() && late.isPresent()) {
+            recordFailure(run.job(), now);
+            throw TaskFailure.terminal(late.get());
+        }
+        return ofAnother.isEmpty();
+    }
+
+    private void recordFailure(ScheduledJob job, Instant now) {
+        if (job.kind().makesBackup()) {
+            metrics.backup().recordEnd(JobOutcome.FAILED, now);
+        }
+    }
+
+    /**
+     * Claims a planned time for a task of this node.
+     *
+     * @return empty if the task has it; otherwise the planned time of the run that another member has made instead
+     */
+    protected Optional<Instant> claim(ScheduledJob job, Schedule schedule, Instant planned, TaskId task)
+            throws IOException {
+        return Optional.empty();
+    }
+
+    /**
+     * Tells why the job of a scheduled backup must not begin any more: it was submitted in time, and has then waited beyond the latest delay,
+     * for example for its store. Empty if it has begun before, or an operator has retried it.
+     */
+    public Optional<String> whyLate(Task backup) {
+        if (backup.attempts() > 1
+                || backup.saved().isPresent()
+                || !backup.progress().phase().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> id =
+                Optional.of(BackupRequest.decode(backup.payload()).id().value());
+        return queue.tasks(TYPE)
+                .filter(task -> task.saved().equals(id))
+                .findFirst()
+                .flatMap(PlannedRun::of)
+                .flatMap(run -> planner.timing(run.job()).flatMap(timing -> whyLate(backup, run, timing)));
+    }
+
+    private Optional<String> whyLate(Task backup, PlannedRun run, Timing timing) {
+        // A job that waits until a later planned time serves that one, whose own run is skipped.
+        Function<Instant, Optional<String>> lateAt =
+                time -> timing.whyLate(timing.schedule().latest(run.planned(), time), time);
+        return lateAt.apply(backup.createdAt()).isPresent()
+                ? Optional.empty()
+                : lateAt.apply(clock.instant())
+                        .map(reason ->
+                                reason + backup.lastError().map(": "::concat).orElse(""));
     }
 
     private void submitBackup(TaskContext context, Location location) {
@@ -175,8 +246,8 @@ public class BackupScheduler implements TaskHandler {
     }
 
     /** Returns the same id in each attempt, so that no backup is submitted twice. */
-    protected final BackupId backupId(TaskContext context) {
-        Optional<String> saved = context.saved();
+    private BackupId backupId(TaskContext context) {
+        Optional<String> saved = context.saved().filter(text -> !text.equals(REQUESTED));
         if (saved.isPresent()) {
             return new BackupId(saved.get());
         }
@@ -205,28 +276,5 @@ public class BackupScheduler implements TaskHandler {
 
     private boolean isActive(String type, Predicate<Task> which) {
         return queue.tasks(type).anyMatch(task -> !task.state().isFinal() && which.test(task));
-    }
-
-    /** Schedules the next run of a job one interval after the last one, unless it is scheduled. */
-    protected final void ensureNextScheduled(ScheduledJob job, Instant last) {
-        Optional<Duration> interval = job.interval(policies);
-        if (interval.isPresent() && !isPending(job, task -> !isDue(task))) {
-            Duration latest = job.maxInterval(policies).orElseThrow();
-            long jitter = latest.minus(interval.get()).toMillis();
-            Instant due = last.plus(interval.get()).plusMillis(random.nextLong(jitter + 1));
-            queue.enqueue(TaskRequest.of(TYPE, job.encode()).due(due));
-        }
-    }
-
-    private boolean isPending(ScheduledJob job, Predicate<Task> which) {
-        return pendingTasks().stream()
-                .filter(which)
-                .anyMatch(task -> ScheduledJob.decode(task.payload()).equals(Optional.of(job)));
-    }
-
-    private List<Task> pendingTasks() {
-        return queue.tasks(TYPE)
-                .filter(task -> task.state() == TaskState.PENDING)
-                .toList();
     }
 }

@@ -63,6 +63,9 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
 
     /** Returns the text that a job saves when it is retried. For a backup it is the failure, which its record shows no longer. */
     static Optional<String> savedOnRetry(Task job) {
+        if (job.type().equals(BackupScheduler.TYPE)) {
+            return job.saved().or(() -> Optional.of(BackupScheduler.REQUESTED));
+        }
         Optional<EndedBackup> failure = job.type().equals(BackupTask.TYPE) ? ofBackup(job) : Optional.empty();
         return failure.map(ended ->
                         new String(JsonWriter.object(json -> json.object(BEFORE_RETRY, ended::write)), UTF_8))
@@ -98,7 +101,8 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
 
     /** Reads a failed job of the schedule. Empty unless it was to begin a backup. */
     static Optional<EndedBackup> ofFailedRun(Task job) {
-        return ScheduledJob.decode(job.payload())
+        return PlannedRun.of(job)
+                .map(PlannedRun::job)
                 .filter(run -> run.kind().makesBackup())
                 .map(run -> of(
                         job,

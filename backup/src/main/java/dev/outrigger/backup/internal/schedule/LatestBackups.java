@@ -65,6 +65,7 @@ public final class LatestBackups {
     private static final List<Kind> FAILURES = List.of(Kind.FAILED, Kind.PARTIAL, Kind.GIVEN_UP, Kind.CANCELED);
 
     private final List<String> scheduled;
+    private final boolean paused;
     private final InstantSource clock;
     private final Supplier<Collection<Task>> jobs;
 
@@ -74,9 +75,10 @@ public final class LatestBackups {
     /** @param jobs returns all jobs of this node, the newest first */
     public LatestBackups(BackupPolicies policies, InstantSource clock, Supplier<Collection<Task>> jobs) {
         this.scheduled = policies.policies().stream()
-                .filter(policy -> policy.backupInterval().isPresent())
+                .filter(policy -> ScheduledJob.Kind.BACKUP.scheduleIn(policy).isPresent())
                 .map(policy -> Location.parse(policy.location()).toString())
                 .toList();
+        this.paused = policies.paused();
         this.clock = clock;
         this.jobs = jobs;
     }
@@ -173,12 +175,13 @@ public final class LatestBackups {
 
     /** Runs the check {@value #CHECK}. */
     public HealthResult check() {
-        return describeFailures()
+        HealthResult result = describeFailures()
                 .map(
                         failures -> HealthResult.unhealthy(failures)
                                 .withAction(
                                         "Repair the cause. Then back up all tables to that location, or wait for the next scheduled backup"))
                 .orElse(HealthResult.healthy());
+        return paused ? result.withDetail("notes", BackupPolicies.PAUSED) : result;
     }
 
     public MetricFamily metric(String name) {

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.schedule;
 
-import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.internal.calendar.Schedule;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.PlannedTimes;
 import dev.outrigger.backup.store.Location;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,7 +36,17 @@ public record ScheduledJob(Kind kind, Location location) {
             return this == BACKUP || this == REPAIR;
         }
 
-        private String label() {
+        /** Returns the schedule that a policy has for this kind, also while it is paused. */
+        public Optional<Schedule> scheduleIn(BackupPolicy policy) {
+            PlannedTimes times = policy.times();
+            return switch (this) {
+                case BACKUP, REPAIR -> Schedule.of(policy.backupInterval(), times.backups(), times.zone());
+                case SCRUB -> Schedule.of(policy.verifyEvery(), times.verifications(), times.zone());
+                case PROVE -> Schedule.of(policy.proveEvery(), times.rehearsals(), times.zone());
+            };
+        }
+
+        String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -45,7 +55,7 @@ public record ScheduledJob(Kind kind, Location location) {
         return kind.label() + " " + location;
     }
 
-    /** Parses the payload of a task; empty if it is malformed. */
+    /** Parses what {@link #encode} returns; empty if it is malformed. */
     static Optional<ScheduledJob> decode(String record) {
         String[] words = record.split(" ", 2);
         try {
@@ -56,24 +66,5 @@ public record ScheduledJob(Kind kind, Location location) {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
-    }
-
-    /** Returns the interval between two runs, if a policy has one. */
-    public Optional<Duration> interval(BackupPolicies policies) {
-        Optional<BackupPolicy> policy = policies.at(location);
-        return switch (kind) {
-            case BACKUP, REPAIR -> policy.flatMap(BackupPolicy::backupInterval);
-            case SCRUB -> policy.flatMap(BackupPolicy::verifyEvery);
-            case PROVE -> policy.flatMap(BackupPolicy::proveEvery);
-        };
-    }
-
-    /** Returns the longest time between two runs, if a policy has one. */
-    Optional<Duration> maxInterval(BackupPolicies policies) {
-        Duration jitter = switch (kind) {
-            case BACKUP -> policies.at(location).map(BackupPolicy::jitter).orElse(Duration.ZERO);
-            case SCRUB, PROVE, REPAIR -> Duration.ZERO;
-        };
-        return interval(policies).map(interval -> interval.plus(jitter));
     }
 }

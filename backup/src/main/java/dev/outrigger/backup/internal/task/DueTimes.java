@@ -48,6 +48,14 @@ final class DueTimes {
         return Math.min(TimeUnit.NANOSECONDS.convert(Duration.between(from, task.due())), MAX_WAIT_NANOS);
     }
 
+    /** Converts the time of a waiting task again, and tells whether it is now due sooner by a second or more. */
+    boolean followWallClock(Task task) {
+        long wait = TimeUnit.NANOSECONDS.convert(Duration.between(clock.instant(), task.due()));
+        long due = nanoTime.getAsLong() + Math.max(0, Math.min(wait, MAX_WAIT_NANOS));
+        Long before = dueNanos.replace(task.id(), due);
+        return before != null && before - due >= TimeUnit.SECONDS.toNanos(1);
+    }
+
     /** Makes a task due now, if it waits. */
     void makeDue(TaskId id) {
         dueNanos.replace(id, nanoTime.getAsLong());

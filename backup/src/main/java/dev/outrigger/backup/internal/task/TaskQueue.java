@@ -240,6 +240,13 @@ public final class TaskQueue implements AutoCloseable {
         }
     }
 
+    /** Makes a waiting task due when the wall clock shows its time, although that clock may have been set since the task was stored. */
+    public void followWallClock(TaskId id) {
+        if (index.find(id).filter(index.dueTimes()::followWallClock).isPresent()) {
+            timer.wake();
+        }
+    }
+
     private Task current(TaskId id) {
         return find(id).orElseThrow(() -> new UnknownTaskException(id));
     }

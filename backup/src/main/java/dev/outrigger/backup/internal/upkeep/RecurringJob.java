@@ -1,10 +1,12 @@
 package dev.outrigger.backup.internal.upkeep;
 
+import dev.outrigger.backup.internal.calendar.Schedule;
 import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.jobs.MaintenanceRequest;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.VerifyTask;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.internal.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.task.Backoff;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
@@ -27,9 +29,9 @@ import java.util.stream.Stream;
  *
  * @param name for people
  * @param failures how many in a row are a stoppage
- * @param interval between two runs, if any member of a cluster may get the next one
+ * @param schedule of its runs, if any member of a cluster may get the next one
  */
-record RecurringJob(String type, String name, Location location, int failures, Optional<Duration> interval) {
+record RecurringJob(String type, String name, Location location, int failures, Optional<Schedule> schedule) {
 
     /** Jobs that have waited in vain count only after so long. The store may come back, and the check of locations reports it meanwhile. */
     private static final Duration MAX_OUTAGE = Duration.ofHours(6);
@@ -47,17 +49,15 @@ record RecurringJob(String type, String name, Location location, int failures, O
             if (policies.retention(at).isPresent()) {
                 all.add(new RecurringJob(GcTask.TYPE, "retention", at, 1, Optional.empty()));
             }
-            if (policy.verifyEvery().isPresent()) {
+            Optional<Schedule> verifications = ScheduledJob.Kind.SCRUB.scheduleIn(policy);
+            if (verifications.isPresent()) {
                 all.add(new RecurringJob(
-                        VerifyTask.TYPE_OF_ALL,
-                        "the scheduled verification",
-                        at,
-                        SCHEDULED_FAILURES,
-                        policy.verifyEvery()));
+                        VerifyTask.TYPE_OF_ALL, "the scheduled verification", at, SCHEDULED_FAILURES, verifications));
             }
-            if (policy.proveEvery().isPresent()) {
+            Optional<Schedule> rehearsals = ScheduledJob.Kind.PROVE.scheduleIn(policy);
+            if (rehearsals.isPresent()) {
                 all.add(new RecurringJob(
-                        RehearsalTask.TYPE, "the scheduled rehearsal", at, SCHEDULED_FAILURES, policy.proveEvery()));
+                        RehearsalTask.TYPE, "the scheduled rehearsal", at, SCHEDULED_FAILURES, rehearsals));
             }
         }
         return all;
@@ -135,12 +135,9 @@ record RecurringJob(String type, String name, Location location, int failures, O
                         || (type.equals(RehearsalTask.TYPE) && job.state() == TaskState.COMPLETED));
     }
 
-    /** Any member of a cluster may get the next run. If this one has had none for two intervals, the others know better. */
+    /** Any member of a cluster may get the next run. If this one has had neither of the next two, the others know better. */
     private boolean isRunElsewhere(Task failed, Collection<Task> newestFirst, Instant now) {
-        return interval.filter(each -> Duration.between(endOf(failed), now)
-                                        .dividedBy(2)
-                                        .compareTo(each)
-                                > 0)
+        return schedule.filter(times -> times.next(times.next(endOf(failed))).isBefore(now))
                         .isPresent()
                 && runs(newestFirst).findFirst().equals(Optional.of(failed));
     }

@@ -60,7 +60,7 @@ public final class UpkeepCheck implements HealthCheck {
         this.locations = services.policies().locations().stream()
                 .map(location -> new SurveyedLocation(location, services, maintenance::writerState, lostTables))
                 .toList();
-        this.recurring = RecurringJob.of(services.policies());
+        this.recurring = services.policies().paused() ? List.of() : RecurringJob.of(services.policies());
         this.started = started;
     }
 

@@ -39,7 +39,6 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -237,22 +236,21 @@ class BackupGuidesTest {
     }
 
     @Test
-    void theScheduleBeginsAfterOneIntervalAndSurvivesARestart() throws Exception {
+    void theScheduleWaitsForTheNightAndSurvivesARestart() throws Exception {
         Notes notes = Notes.open(directory.resolve("data"));
         notes.add("milk");
-        Instant begin = Instant.now();
+        Instant begin = Instant.parse("2026-11-23T12:00:00Z");
         try (Started sidecar = start(scheduled(notes).clock(() -> begin))) {
-            Instant next =
-                    Instant.parse(sidecar.client().json("/api/v1/backups").string("next_backup_at"));
-            assertThat(Duration.between(begin, next).plusMillis(1).toMinutes()).isBetween(360L, 370L);
+            assertThat(sidecar.client().json("/api/v1/backups").string("next_backup_local"))
+                    .isEqualTo("2026-11-24 02:00:00 Europe/Berlin");
         }
-        try (Started sidecar = start(scheduled(notes).clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(7))))) {
+        try (Started sidecar = start(scheduled(notes).clock(() -> begin.plus(Duration.ofDays(1))))) {
             JsonObject backup = await().until(
                             () -> sidecar.client().json("/api/v1/backups").objects("backups"),
                             found -> !found.isEmpty())
                     .get(0);
             assertThat(backup.string("backup_id")).startsWith("auto-");
-            assertThat(backup.string("retention")).contains("rule default", ">= 28");
+            assertThat(backup.string("retention")).contains("daily: 2026-11-24");
         }
     }
 

@@ -127,6 +127,15 @@ class SettingsReferenceTest {
             entry("BackupsBuilder.cluster", "placement"),
             entry("BackupsBuilder.task", "hostTasks"),
             entry("BackupPolicy.backupEvery", "backupInterval"),
+            entry("BackupPolicy.backupAt", "times.backups"),
+            entry("BackupPolicy.verifyAt", "times.verifications"),
+            entry("BackupPolicy.proveAt", "times.rehearsals"),
+            entry("BackupPolicy.timeZone", "times.zone"),
+            entry("BackupPolicy.latestDelay", "times.latestDelay"),
+            entry("BackupPolicy.keepDaily", "keepPeriods.daily"),
+            entry("BackupPolicy.keepWeekly", "keepPeriods.weekly"),
+            entry("BackupPolicy.keepMonthly", "keepPeriods.monthly"),
+            entry("BackupPolicy.keepYearly", "keepPeriods.yearly"),
             entry("TaskOptions.withCleanupOnCancel", "cleanupOnCancel"),
             entry("S3Settings.Builder.allowUnconditionalStore", "unconditionalAllowed"));
 

@@ -1,0 +1,220 @@
+package dev.outrigger.backup;
+
+import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.KeptPeriods;
+import dev.outrigger.backup.spi.PlannedTimes;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import dev.outrigger.settings.Setting;
+import dev.outrigger.settings.Settings;
+import dev.outrigger.text.TypedValues;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** What an operator has set of the backup policy. A later value replaces an earlier one. Used by one thread. */
+final class OperatorPolicy {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** The names of the settings that were given, other than the pause. */
+    private final Set<String> given = new TreeSet<>();
+
+    private final Value<Location> location = new Value<>();
+    private final Value<String> at = new Value<>();
+    private final Value<Duration> every = new Value<>();
+    private final Value<ZoneId> zone = new Value<>();
+    private final Value<String> verifyAt = new Value<>();
+    private final Value<String> proveAt = new Value<>();
+    private final Value<Duration> randomDelay = new Value<>();
+    private final Value<Duration> latestDelay = new Value<>();
+    private final Value<Integer> keepLast = new Value<>();
+    private final Value<Duration> keepFor = new Value<>();
+    private final Value<Integer> daily = new Value<>();
+    private final Value<Integer> weekly = new Value<>();
+    private final Value<Integer> monthly = new Value<>();
+    private final Value<Integer> yearly = new Value<>();
+    private final Value<Integer> seriesLength = new Value<>();
+    private boolean paused;
+
+    /** @throws IllegalArgumentException with the name of the setting, if a value is not valid */
+    void read(Settings settings) {
+        location.read(settings, Setting.BACKUP_LOCATION, Location::parse, (policy, any) -> {});
+        readSchedule(settings);
+        zone.read(settings, Setting.BACKUP_TIME_ZONE, OperatorPolicy::zone, BackupPolicy::timeZone);
+        verifyAt.read(settings, Setting.BACKUP_VERIFY_AT, String::strip, BackupPolicy::verifyAt);
+        proveAt.read(settings, Setting.BACKUP_PROVE_AT, String::strip, BackupPolicy::proveAt);
+        randomDelay.read(
+                settings,
+                Setting.BACKUP_RANDOM_DELAY,
+                OperatorPolicy::duration,
+                (policy, delay) -> policy.backupAt("@daily", delay));
+        latestDelay.read(settings, Setting.BACKUP_LATEST_DELAY, OperatorPolicy::duration, BackupPolicy::latestDelay);
+        keepLast.read(settings, Setting.BACKUP_KEEP_LAST, Integer::valueOf, BackupPolicy::keepLast);
+        keepFor.read(settings, Setting.BACKUP_KEEP_FOR, OperatorPolicy::age, BackupPolicy::keepFor);
+        daily.read(settings, Setting.BACKUP_KEEP_DAILY, Integer::valueOf, BackupPolicy::keepDaily);
+        weekly.read(settings, Setting.BACKUP_KEEP_WEEKLY, Integer::valueOf, BackupPolicy::keepWeekly);
+        monthly.read(settings, Setting.BACKUP_KEEP_MONTHLY, Integer::valueOf, BackupPolicy::keepMonthly);
+        yearly.read(settings, Setting.BACKUP_KEEP_YEARLY, Integer::valueOf, BackupPolicy::keepYearly);
+        seriesLength.read(settings, Setting.BACKUP_INCREMENTAL, Integer::valueOf, BackupPolicy::incremental);
+        settings.ifSet(
+                Setting.BACKUP_PAUSED, word -> paused = !TypedValues.is(word, "none") && OperatorS3Settings.flag(word));
+    }
+
+    /** Times and an interval replace each other. */
+    private void readSchedule(Settings settings) {
+        boolean hasInterval = every.read(
+                settings,
+                Setting.BACKUP_EVERY,
+                OperatorPolicy::duration,
+                (policy, interval) -> policy.backupEvery(interval, Duration.ZERO));
+        if (hasInterval) {
+            at.set(Optional.empty());
+        }
+        if (at.read(settings, Setting.BACKUP_AT, String::strip, BackupPolicy::backupAt)) {
+            every.set(Optional.empty());
+            if (hasInterval) {
+                LOG.warn("backup-every is ignored, since backup-at is set too. Remove one of them");
+            }
+        }
+    }
+
+    /** Returns the location that the operator has named. */
+    Optional<Location> location() {
+        return location.value;
+    }
+
+    /**
+     * Changes the policy of the host, or makes one.
+     *
+     * @throws IllegalArgumentException if it is not clear which location is meant, or the values do not fit together
+     */
+    BackupPolicies applyTo(List<BackupPolicy> ofHost, List<Location> roots) {
+        if (given.isEmpty()) {
+            return new BackupPolicies(ofHost, paused);
+        }
+        String names = String.join(", ", given);
+        if (ofHost.size() > 1) {
+            throw new IllegalArgumentException(
+                    names + ": the host has " + ofHost.size()
+                            + " backup policies (expected: only backup-paused and the settings of keys, which apply to all of them)");
+        }
+        if (location()
+                .filter(named -> roots.stream().noneMatch(root -> root.contains(named)))
+                .isPresent()) {
+            throw new IllegalArgumentException("backup-location: '" + location().orElseThrow()
+                    + "' (expected: at or under one of the roots " + roots + "; backup-roots replaces them)");
+        }
+        String where = location()
+                .map(Location::toString)
+                .or(() -> ofHost.stream().findFirst().map(BackupPolicy::location))
+                .or(() -> roots.size() == 1 ? Optional.of(roots.get(0).toString()) : Optional.empty())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "backup-location: none (expected: the directory or bucket for " + names + ")"));
+        BackupPolicy policy = change(ofHost.isEmpty() ? BackupPolicy.at(where) : ofHost.get(0), where);
+        try {
+            return new BackupPolicies(List.of(policy), paused);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    e.getMessage() + ". Set backup-at, backup-every or backup-keep-last, or backup-keep-for=none", e);
+        }
+    }
+
+    private BackupPolicy change(BackupPolicy code, String where) {
+        PlannedTimes times = code.times();
+        KeptPeriods periods = code.keepPeriods();
+        return new BackupPolicy(
+                where,
+                code.rule(),
+                every.over(code.backupInterval()),
+                randomDelay.over(code.jitter(), Duration.ZERO),
+                // These two intervals have no setting of their own, so "none" removes them too.
+                verifyAt.isSet ? Optional.empty() : code.verifyEvery(),
+                proveAt.isSet ? Optional.empty() : code.proveEvery(),
+                count(keepLast, code.keepLast()),
+                keepFor.over(code.keepFor()),
+                count(seriesLength, code.seriesLength()),
+                new PlannedTimes(
+                        zone.over(times.zone(), ZoneId.of("UTC")),
+                        at.over(times.backups()),
+                        verifyAt.over(times.verifications()),
+                        proveAt.over(times.rehearsals()),
+                        latestDelay.over(times.latestDelay())),
+                new KeptPeriods(
+                        daily.over(periods.daily(), 0),
+                        weekly.over(periods.weekly(), 0),
+                        monthly.over(periods.monthly(), 0),
+                        yearly.over(periods.yearly(), 0)));
+    }
+
+    private static OptionalInt count(Value<Integer> count, OptionalInt ofCode) {
+        return count.isSet ? count.value.map(OptionalInt::of).orElse(OptionalInt.empty()) : ofCode;
+    }
+
+    private static Duration duration(String text) {
+        return TypedValues.duration(text).orElseThrow(() -> new IllegalArgumentException("no duration"));
+    }
+
+    /** Other tools read {@code 30} as days and {@code 6m} as months. As seconds and minutes, they would delete nearly all backups. */
+    private static Duration age(String text) {
+        if (text.strip().matches("\\+?\\d+ ?m?")) {
+            throw new IllegalArgumentException("the unit is not clear (expected: hours or days, such as 36h or 180d)");
+        }
+        return duration(text);
+    }
+
+    private static ZoneId zone(String text) {
+        try {
+            return ZoneId.of(ZoneId.getAvailableZoneIds().stream()
+                    .filter(id -> TypedValues.is(text, id))
+                    .findFirst()
+                    .orElse(text));
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException("no time zone", e);
+        }
+    }
+
+    /** A value that the operator has set, has removed with {@code none}, or has left to the host. */
+    private final class Value<T> {
+
+        private boolean isSet;
+        private Optional<T> value = Optional.empty();
+
+        /**
+         * Returns whether these settings have a value other than {@code none}.
+         *
+         * @param setter of the policy, which checks the value while the error can still name the setting
+         */
+        boolean read(
+                Settings settings, Setting setting, Function<String, T> parser, BiConsumer<BackupPolicy, T> setter) {
+            settings.ifSet(setting, text -> {
+                set(TypedValues.is(text, "none") ? Optional.empty() : Optional.of(parser.apply(text)));
+                value.ifPresent(parsed -> setter.accept(BackupPolicy.at("s3://example"), parsed));
+                given.add(setting.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            });
+            return settings.value(setting).isPresent() && value.isPresent();
+        }
+
+        void set(Optional<T> newValue) {
+            isSet = true;
+            value = newValue;
+        }
+
+        Optional<T> over(Optional<T> ofCode) {
+            return isSet ? value : ofCode;
+        }
+
+        T over(T ofCode, T ifRemoved) {
+            return over(Optional.of(ofCode)).orElse(ifRemoved);
+        }
+    }
+}

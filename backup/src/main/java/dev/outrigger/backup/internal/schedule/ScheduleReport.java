@@ -1,0 +1,99 @@
+package dev.outrigger.backup.internal.schedule;
+
+import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import dev.outrigger.metrics.Labels;
+import dev.outrigger.metrics.MetricFamily;
+import dev.outrigger.metrics.MetricType;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tells operators and Prometheus what is scheduled. Safe for use by many threads, and takes no lock. */
+public final class ScheduleReport {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** How long a run may take before the alerts expect its result. */
+    private static final Duration GRACE = Duration.ofDays(1);
+
+    private final BackupPolicies policies;
+    private final Map<ScheduledJob, Timing> timings;
+    private final RunPlanner planner;
+    private final InstantSource clock;
+
+    ScheduleReport(BackupPolicies policies, RunPlanner planner, InstantSource clock) {
+        this.policies = policies;
+        this.timings = Timing.of(policies);
+        this.planner = planner;
+        this.clock = clock;
+    }
+
+    /** Returns the earliest of all locations; empty if none is scheduled. */
+    public Optional<NextBackup> nextBackup() {
+        return policies.locations().stream()
+                .flatMap(location -> nextBackup(location).stream())
+                .min(Comparator.comparing(NextBackup::at));
+    }
+
+    private Optional<NextBackup> nextBackup(Location location) {
+        ScheduledJob job = new ScheduledJob(ScheduledJob.Kind.BACKUP, location);
+        return planner.timing(job)
+                .flatMap(timing ->
+                        planner.waiting(job).map(task -> new NextBackup(task.due(), timing.local(task.due()))));
+    }
+
+    /** Returns the end of the status line of backups. */
+    public String outlook() {
+        return outlook(nextBackup());
+    }
+
+    private String outlook(Optional<NextBackup> next) {
+        if (policies.paused()) {
+            return "; " + BackupPolicies.PAUSED;
+        }
+        return next.map(run -> (run.at().isBefore(clock.instant())
+                                ? "; a backup has been due since "
+                                : "; the next backup is at ")
+                        + run.local())
+                .orElse("");
+    }
+
+    /** Logs each policy in one sentence. */
+    void log() {
+        for (BackupPolicy policy : policies.policies()) {
+            LOG.info("{}{}", PolicyText.of(policy), outlook(nextBackup(Location.parse(policy.location()))));
+        }
+    }
+
+    /** A pause does not change this metric, so that the alerts tell of a pause that was forgotten. */
+    public MetricFamily metric(String name) {
+        List<ScheduledJob.Kind> kinds =
+                timings.keySet().stream().map(ScheduledJob::kind).distinct().toList();
+        return MetricFamily.ofEach(
+                MetricType.GAUGE,
+                name,
+                "Planned time of the last scheduled run that has had a day to succeed, by type of job.",
+                () -> kinds,
+                kind -> Labels.of("type", kind.label()),
+                this::expectedSince);
+    }
+
+    private long expectedSince(ScheduledJob.Kind kind) {
+        Instant due = clock.instant().minus(GRACE);
+        return timings.entrySet().stream()
+                .filter(each -> each.getKey().kind() == kind)
+                .map(Map.Entry::getValue)
+                .mapToLong(timing -> timing.schedule()
+                        .earliestLastRun(due.minus(timing.jitter()))
+                        .getEpochSecond())
+                .max()
+                .orElse(0);
+    }
+}
