@@ -96,6 +96,19 @@ public final class RecoveryDrill implements AutoCloseable {
                 "--backup-signing-key-file=" + signingKey);
     }
 
+    /** Returns the environment of a node that signs its backups and keeps two, with further settings such as {@code BACKUP_PAUSED=true}. */
+    public List<String> nodeSettings(String... more) {
+        return Stream.concat(
+                        Stream.of(
+                                "BACKUP_LOCATION=" + LOCATION,
+                                "S3_ENDPOINT=" + bucket.endpoint(),
+                                "BACKUP_SIGNING_KEY_FILE=" + signingKey,
+                                "BACKUP_KEEP_LAST=2"),
+                        Stream.of(more))
+                .map("OUTRIGGER_"::concat)
+                .toList();
+    }
+
     /** Sends the later commands of the guide to a sidecar on loopback. */
     public void useSidecar(int port) {
         guide.set("NODE", "http://127.0.0.1:" + port);

@@ -81,9 +81,14 @@ final class NodeProcess implements AutoCloseable {
 
     /** Starts a node with variables such as {@code A=b} in its environment, and waits until it is ready. */
     static NodeProcess startWith(Path directory, String... environment) {
+        return startWith(directory, List.of(), List.of(environment));
+    }
+
+    /** @param machine further options of the JVM */
+    static NodeProcess startWith(Path directory, List<String> machine, List<String> environment) {
         List<String> command = new ArrayList<>(List.of("env"));
-        command.addAll(List.of(environment));
-        command.addAll(command(KvNode.class, directory, List.of(), List.of()));
+        command.addAll(environment);
+        command.addAll(command(KvNode.class, directory, machine, List.of()));
         return new NodeProcess(Running.start(directory, "node", command)).awaitReadiness();
     }
 

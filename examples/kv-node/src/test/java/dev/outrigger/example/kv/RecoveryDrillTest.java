@@ -16,7 +16,6 @@ import dev.outrigger.testing.RecoveryDrill;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RecoveryDrillTest {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(3);
+    private static final String SCHEDULE = "BACKUP_EVERY=3s";
 
     @TempDir
     Path directory;
@@ -38,7 +37,7 @@ class RecoveryDrillTest {
         try (RecoveryDrill drill = RecoveryDrill.start(directory)) {
             Map<String, String> data;
             String writer;
-            try (NodeProcess lost = start(drill, "lost", Optional.empty())) {
+            try (NodeProcess lost = startInterruptible(drill, "lost")) {
                 data = restoreOneTable(drill, lost);
                 lost.post("/api/v1/backup", backupRequest("tuesday"));
                 writer = backups(lost).get(0).string("writer");
@@ -46,13 +45,22 @@ class RecoveryDrillTest {
             }
             drill.guide().run("rm -r lost");
 
-            try (NodeProcess replacement = start(drill, "replacement", Optional.of(INTERVAL))) {
+            try (NodeProcess notPaused = start(drill, "replacement", SCHEDULE)) {
+                await("empty backups above the real one")
+                        .until(() -> ids(backups(notPaused)).indexOf("tuesday") >= ScheduledNode.KEPT);
+            }
+            try (NodeProcess replacement = start(drill, "replacement", SCHEDULE, "BACKUP_PAUSED=true")) {
                 restoreNode(drill, replacement, writer);
                 assertThat(content(replacement.respPort())).isEqualTo(data);
+                assertThat(ids(backups(replacement)).get(0)).startsWith("restored-");
+            }
+            try (NodeProcess replacement = start(drill, "replacement", SCHEDULE)) {
+                await("the schedule continues")
+                        .until(() -> ids(backups(replacement)).get(0).startsWith("auto-"));
                 removeLeftovers(drill, replacement, writer);
             }
 
-            try (NodeProcess another = start(drill, "another", Optional.empty())) {
+            try (NodeProcess another = start(drill, "another")) {
                 await().untilAsserted(() -> assertThat(overview(another)).contains("If this node replaces"));
                 drill.guide().follow("A new node that replaces none");
                 assertThat(overview(another)).doesNotContain("replaces");
@@ -91,8 +99,7 @@ class RecoveryDrillTest {
     }
 
     private static void restoreNode(RecoveryDrill drill, NodeProcess node, String writer) {
-        await("empty backups above the real one")
-                .until(() -> ids(backups(node)).indexOf("tuesday") >= ScheduledNode.KEPT);
+        assertThat(overview(node)).contains("backups are paused");
         await().untilAsserted(() -> assertThat(overview(node))
                 .contains("If this node replaces " + writer + ", restore its backup tuesday ("));
         assertThat(content(node.respPort())).isEmpty();
@@ -116,11 +123,21 @@ class RecoveryDrillTest {
                         () -> assertThat(drill.guide().run("tool list $AT")).doesNotContain("wednesday"));
     }
 
-    private NodeProcess start(RecoveryDrill drill, String name, Optional<Duration> interval) throws IOException {
+    private NodeProcess start(RecoveryDrill drill, String name, String... settings) throws IOException {
+        NodeProcess node = NodeProcess.startWith(
+                Files.createDirectories(directory.resolve(name)),
+                RecoveryDrill.machineOptions(),
+                drill.nodeSettings(settings));
+        drill.useSidecar(node.opsPort());
+        return node;
+    }
+
+    /** Starts the node that is to be lost in the middle of its transfers. */
+    private NodeProcess startInterruptible(RecoveryDrill drill, String name) throws IOException {
         NodeProcess node = ScheduledNode.launch(
                         Files.createDirectory(directory.resolve(name)),
                         List.of(LOCATION),
-                        interval,
+                        Optional.empty(),
                         RecoveryDrill.machineOptions(),
                         drill.nodeOptions())
                 .awaitReadiness();

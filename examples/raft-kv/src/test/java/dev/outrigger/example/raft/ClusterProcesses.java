@@ -24,7 +24,7 @@ final class ClusterProcesses implements AutoCloseable {
     private final Map<String, List<Integer>> ports = new HashMap<>(); // Raft, RESP, sidecar
     private final Map<String, Running> nodes = new HashMap<>();
     private final Optional<Links> links;
-    private Class<?> main = RaftKv.class;
+    private List<String> environment = List.of();
     private List<String> machine = List.of();
     private int starts;
 
@@ -53,9 +53,9 @@ final class ClusterProcesses implements AutoCloseable {
         return new ClusterProcesses(directory, List.of("n1", "n2", "n3"), List.of(), true).startAll();
     }
 
-    /** Starts all nodes with a main class that takes the options of raft-kv, and with further options of the JVM. Waits until they are ready. */
-    ClusterProcesses startAll(Class<?> program, List<String> machineOptions) {
-        main = program;
+    /** Starts all nodes with variables such as {@code A=b} in their environment, and with further options of the JVM. Waits until they are ready. */
+    ClusterProcesses startAll(List<String> variables, List<String> machineOptions) {
+        environment = List.copyOf(variables);
         machine = List.copyOf(machineOptions);
         return startAll();
     }
@@ -124,12 +124,14 @@ final class ClusterProcesses implements AutoCloseable {
 
     /** Starts a node without waiting for it. */
     void start(String name, String... more) {
-        List<String> command = command(directory, main);
+        List<String> command = command(directory);
         command.addAll(1, machine);
         links.ifPresent(between -> command.add(1, "-Djdk.net.hosts.file=" + between.hostsOf(name)));
         command.addAll(List.of(layout(), "--node=" + name, "--data=" + directory.resolve("data")));
         command.addAll(options);
         command.addAll(List.of(more));
+        command.addAll(0, environment);
+        command.add(0, "env");
         starts++;
         nodes.put(name, Running.start(directory, name + "-" + starts, command));
     }
@@ -142,10 +144,7 @@ final class ClusterProcesses implements AutoCloseable {
 
     /** Returns the command that runs raft-kv, without its options. */
     static List<String> command(Path directory) {
-        return command(directory, RaftKv.class);
-    }
 
-    private static List<String> command(Path directory, Class<?> main) {
         return new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
@@ -155,7 +154,7 @@ final class ClusterProcesses implements AutoCloseable {
                 "-Dlogback.configurationFile=logback.xml",
                 "-cp",
                 System.getProperty("java.class.path"),
-                main.getName()));
+                RaftKv.class.getName()));
     }
 
     /** Waits until all running nodes are ready. */

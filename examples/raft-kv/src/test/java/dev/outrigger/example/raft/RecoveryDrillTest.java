@@ -10,7 +10,6 @@ import dev.outrigger.testing.RecoveryDrill;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +27,8 @@ class RecoveryDrillTest {
 
     private static final String NOTE = "If " + NAME + " has lost its tables, restore its backup tuesday (";
 
+    private static final String SCHEDULE = "BACKUP_EVERY=4s";
+
     @TempDir
     Path directory;
 
@@ -35,7 +36,7 @@ class RecoveryDrillTest {
     void theGuideBringsBackAMemberAndACluster() throws IOException {
         try (RecoveryDrill drill = RecoveryDrill.start(directory)) {
             Map<String, String> data;
-            try (ClusterProcesses lost = start(drill, "lost", RaftKv.class, "n1", "n2", "n3")) {
+            try (ClusterProcesses lost = start(drill, "lost", drill.nodeSettings(), "n1", "n2", "n3")) {
                 fill(lost.resp("n1"), "key-", "tuesday");
                 data = content(lost.resp("n1"));
                 assertThat(data).hasSize(RecoveryDrill.KEYS);
@@ -52,7 +53,7 @@ class RecoveryDrillTest {
             }
             drill.guide().run("rm -r lost");
 
-            try (ClusterProcesses replacement = start(drill, "replacement", OftenScheduled.class, "a", "b")) {
+            try (ClusterProcesses replacement = start(drill, "replacement", drill.nodeSettings(SCHEDULE), "a", "b")) {
                 restoreCluster(drill, replacement, data);
             }
         }
@@ -81,9 +82,12 @@ class RecoveryDrillTest {
             return !listed.containsAll(seen);
         });
         assertThat(client.backups("a")).hasSizeGreaterThan(2).endsWith("tuesday");
+
+        cluster.names().forEach(cluster::kill);
+        cluster.startAll(drill.nodeSettings(SCHEDULE, "BACKUP_PAUSED=true"), RecoveryDrill.machineOptions());
         for (String member : cluster.names()) {
             await(member)
-                    .untilAsserted(() -> assertThat(overview(cluster, member)).contains(NOTE));
+                    .untilAsserted(() -> assertThat(overview(cluster, member)).contains(NOTE, "backups are paused"));
         }
         assertThat(content(cluster.resp("a"))).isEmpty();
 
@@ -97,13 +101,12 @@ class RecoveryDrillTest {
         }
     }
 
-    private ClusterProcesses start(RecoveryDrill drill, String name, Class<?> main, String... members)
+    private ClusterProcesses start(RecoveryDrill drill, String name, List<String> settings, String... members)
             throws IOException {
-        List<String> options = new ArrayList<>(drill.nodeOptions());
-        options.addAll(List.of("--cluster-name=" + NAME, "--backup-keep=2"));
+        List<String> options = List.of("--cluster-name=" + NAME);
         ClusterProcesses cluster = new ClusterProcesses(
                         Files.createDirectory(directory.resolve(name)), List.of(members), options)
-                .startAll(main, RecoveryDrill.machineOptions());
+                .startAll(settings, RecoveryDrill.machineOptions());
         drill.useSidecar(cluster.ops(members[0]));
         return cluster;
     }
