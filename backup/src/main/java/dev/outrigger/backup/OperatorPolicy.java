@@ -160,7 +160,11 @@ final class OperatorPolicy {
         return count.isSet ? count.value.map(OptionalInt::of).orElse(OptionalInt.empty()) : ofCode;
     }
 
+    /** A 12 that means hours would make a backup every 12 seconds, and these would soon replace all older ones. */
     private static Duration duration(String text) {
+        if (text.strip().matches("\\+?0*[1-9]\\d*")) {
+            throw new IllegalArgumentException("the unit is not clear (expected: s, m, h or d after the number)");
+        }
         return TypedValues.duration(text).orElseThrow(() -> new IllegalArgumentException("no duration"));
     }
 

@@ -86,7 +86,7 @@ class CalendarBackupsTest {
     }
 
     @Test
-    void aRunBeyondTheLatestDelayIsReportedUntilAnOperatorRetriesIt() throws Exception {
+    void aRunBeyondTheLatestDelayIsReportedUntilItsRetrySucceeds() throws Exception {
         host.start("at=02:00", "latest-delay=2h");
         host.stopFor(ofHours(17));
         for (int start = 0; start < 2; start++) {
@@ -96,11 +96,41 @@ class CalendarBackupsTest {
                     .contains("the run of 2026-11-22 02:00:00 UTC is left out", "latest delay of 2h");
         }
 
+        host.node.store().setHook(StoreHooks.failingAlways());
         host.node.post("/jobs/" + host.node.jobs("schedule").get(1).string("id") + "/retry", "");
         host.operator.awaitIdle();
+        assertThat(host.list().string("latest_failure")).contains("is left out");
+        host.node.store().setHook(StoreHooks.NONE);
+        host.advance(ofMinutes(10));
         assertThat(host.backups()).singleElement().asString().startsWith("auto-");
         assertThat(host.list().has("latest_failure")).isFalse();
         assertThat(host.next()).isEqualTo("2026-11-23T02:00:00Z");
+    }
+
+    @Test
+    void verificationsThatAreLeftOutAgainAndAgainFailTheUpkeep() throws Exception {
+        host.start("verify-at=02:00", "latest-delay=2h");
+        host.advance(ofDays(1));
+        host.advance(ofDays(1));
+
+        assertThat(host.node
+                        .sidecar
+                        .checks
+                        .get("backup-upkeep")
+                        .check()
+                        .message()
+                        .orElseThrow())
+                .contains("the scheduled verification", "is left out");
+    }
+
+    @Test
+    void aStaleClockThatIsCorrectedReportsNoRunThatWasMade() throws Exception {
+        host.start("at=02:00", "latest-delay=2h");
+        host.advance(ofHours(14));
+        host.setClock(ofDays(-400));
+        host.setClock(ofDays(400).plusHours(9));
+
+        assertThat(host.list().has("latest_failure")).isFalse();
     }
 
     @Test
@@ -176,6 +206,7 @@ class CalendarBackupsTest {
         "at=02:00, at=05:00, 2026-11-22T05:00:00Z",
         "at=02:00, at=13:00, 2026-11-22T13:00:00Z",
         "every=3h, at=02:00, 2026-11-22T02:00:00Z",
+        "every=3h, every=90m, 2026-11-21T15:00:00Z",
         "every=3h, every=9h, 2026-11-21T21:00:00Z",
         "at=02:00, every=1h, 2026-11-21T15:00:00Z"
     })

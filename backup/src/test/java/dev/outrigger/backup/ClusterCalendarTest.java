@@ -114,6 +114,32 @@ class ClusterCalendarTest {
     }
 
     @Test
+    void aRunThatAWrongClockHasLeftOutIsMadeByAMemberThatIsInTime() throws Exception {
+        start("at=13:00", "latest-delay=1h");
+        cluster.close();
+        cluster.clock.jump(ofHours(9));
+        cluster.node("n1").start();
+        advance(Duration.ZERO);
+        assertThat(jobs("schedule", TaskState.FAILED)).hasSize(1);
+        cluster.clock.jump(ofHours(-9));
+        restartAllAfter(Duration.ZERO);
+        advance(ofHours(1));
+
+        assertThat(jobs("backup", TaskState.COMPLETED)).hasSize(1);
+    }
+
+    @Test
+    void anIntervalDoesNotWaitForAClockThatWasAhead() throws Exception {
+        start("every=1h");
+        cluster.clock.jump(ofHours(9));
+        advance(ofHours(1));
+        cluster.clock.jump(ofHours(-9));
+        advance(ofHours(1));
+
+        Operator.soon().until(() -> jobs("backup", TaskState.COMPLETED).size() == 2);
+    }
+
+    @Test
     void aChangedScheduleAppliesAlthoughTheClusterHasRecordedARun() throws Exception {
         start("every=1d");
         advance(ofDays(1));

@@ -129,6 +129,7 @@ class OperatorPolicyTest {
         time-zone=Berlin    | backup-time-zone   | Europe/Berlin
         keep-last=0         | backup-keep-last   | a number >= 1
         keep-daily=-1       | backup-keep-daily  | a number
+        every=12            | backup-every       | with its unit
         keep-for=30         | backup-keep-for    | the unit is not clear
         keep-for=6m         | backup-keep-for    | the unit is not clear
         keep-for=14d        | keep for           | Set backup-at
@@ -209,5 +210,16 @@ class OperatorPolicyTest {
         assertThat(List.of("backup", "scrub", "prove"))
                 .map(type -> host.node.jobs(type).get(0).string("state"))
                 .containsOnly("canceled");
+        assertThat(host.list().has("latest_failure")).isFalse();
+    }
+
+    @Test
+    void anIntervalGoesOnThroughAPause() throws Exception {
+        host.start("every=7d");
+        host.stopFor(ofDays(6));
+        host.start("every=7d", "paused=true");
+        host.start("every=7d");
+
+        assertThat(host.next()).isEqualTo("2026-11-28T12:00:00Z");
     }
 }

@@ -57,7 +57,7 @@ public enum Setting {
     /** The times of scheduled backups. */
     BACKUP_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
     /** The interval of scheduled backups. */
-    BACKUP_EVERY("a duration of a second or more, such as 6h, or none"),
+    BACKUP_EVERY("a duration with its unit, such as 6h, or none"),
     /** The time zone of schedules and of retention by the calendar. */
     BACKUP_TIME_ZONE("a time zone such as Europe/Berlin or UTC"),
     /** The times at which all backups are verified. */
@@ -65,9 +65,9 @@ public enum Setting {
     /** The times at which a restore is rehearsed. */
     BACKUP_PROVE_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
     /** The largest random delay of a scheduled backup. */
-    BACKUP_RANDOM_DELAY("a duration such as 10m, or none"),
+    BACKUP_RANDOM_DELAY("a duration with its unit, such as 10m, or none"),
     /** How late a scheduled run may still begin. */
-    BACKUP_LATEST_DELAY("a duration of a minute or more, such as 2h, or none"),
+    BACKUP_LATEST_DELAY("a duration of a minute or more with its unit, such as 2h, or none"),
     /** How many of the newest backups are kept. */
     BACKUP_KEEP_LAST("a number >= 1, or none"),
     /** How long all backups are kept. */
@@ -109,8 +109,7 @@ public enum Setting {
     boolean hasParts() {
         return expected.contains("commas")
                 || expected.contains("cron")
-                || this == BACKUP_LOCATION
-                || this == BACKUP_KEEP_FOR;
+                || this == BACKUP_LOCATION || this == BACKUP_KEEP_FOR;
     }
 
     /** Returns the name in maps and files. */

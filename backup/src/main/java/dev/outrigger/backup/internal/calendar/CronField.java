@@ -45,6 +45,9 @@ enum CronField {
             int first = from == null ? min : value(from, item);
             int implied = from == null || every != null ? Math.max(first, max) : first;
             int last = to == null ? implied : value(to, item);
+            if (this == WEEKDAY && first > 0 && last == 0) {
+                last = LAST_SUNDAY; // as in sat-sun
+            }
             int step = every == null ? 1 : Integer.parseInt(every);
             requireUsable(item, first, last, step);
             for (int value = first; value <= last; value += step) {
@@ -84,8 +87,8 @@ enum CronField {
         String named = names.isEmpty() ? "" : " or " + names.replaceFirst(" .* ", " to ");
         return refusal(
                 item,
-                min + " to " + max + named
-                        + ", *, a range, a list or a step, as in '0 2 * * 1-5'; L, W, # and H belong to other dialects of cron");
+                min + " to " + max + named + ", *, a range, a list or a step, as in '0 2 * * 1-5'"
+                        + (item.matches(".*[LW#H].*") ? "; L, W, # and H belong to other dialects of cron" : ""));
     }
 
     private IllegalArgumentException refusal(String item, String expected) {

@@ -20,10 +20,13 @@ final class OtherDialects {
     static String advice(List<String> words) {
         String text = String.join(" ", words);
         if (text.startsWith("@every")) {
-            return FORM + "; an interval belongs into backup-every";
+            return FORM + "; an interval belongs in backup-every";
         }
         if (text.matches("(CRON_)?TZ=.*|.* (UTC|GMT|CES?T|[A-Z][a-z]{3,}/\\S+)")) {
-            return FORM + "; the time zone belongs into backup-time-zone";
+            return FORM + "; the time zone belongs in backup-time-zone";
+        }
+        if (text.contains(", ")) {
+            return FORM + "; a list has no space after its commas";
         }
         Matcher seconds = WITH_SECONDS.matcher(text);
         if (!seconds.matches()) {

@@ -21,9 +21,9 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskHandler;
-import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -33,7 +33,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -54,9 +53,6 @@ public class BackupScheduler implements TaskHandler {
 
     /** A schedule waits for a clock that was set back by less than this. To wait longer would cost too many backups. */
     static final Duration MAX_SETBACK = Duration.ofDays(1);
-
-    /** What a task saves when an operator retries it. It then runs at once, beside the schedule. */
-    static final String REQUESTED = "requested";
 
     private static final String ID_PREFIX = "auto-";
     private static final DateTimeFormatter TIME =
@@ -115,7 +111,7 @@ public class BackupScheduler implements TaskHandler {
     }
 
     /** Tells whether the last run of a job lies so far in the future that the schedule does not wait for it, and reports that. */
-    protected static boolean isFarAhead(Instant last, ScheduledJob job, Instant now) {
+    static boolean isFarAhead(Instant last, ScheduledJob job, Instant now) {
         boolean ahead = !last.isBefore(now.plus(MAX_SETBACK));
         if (ahead) {
             LOG.warn(
@@ -145,6 +141,9 @@ public class BackupScheduler implements TaskHandler {
                 .orElseThrow(() -> TaskFailure.terminal("this is nothing that is done by the clock"));
         ScheduledJob job = run.job();
         Optional<Timing> timing = timing(job);
+        if (policies.paused() && EndedBackup.isRetriedRun(context.task())) {
+            throw TaskFailure.terminal(BackupPolicies.PAUSED);
+        }
         if (timing.isEmpty()) {
             return TaskResult.none(); // The policy was removed or paused.
         }
@@ -171,9 +170,11 @@ public class BackupScheduler implements TaskHandler {
         // made.
         Instant planned =
                 now.plus(MAX_CLOCK_DIFFERENCE).isBefore(run.planned()) ? now : schedule.latest(run.planned(), now);
+        Optional<String> late = timing.whyLate(planned, now);
         Optional<Instant> ofAnother = Optional.empty();
         try {
-            ofAnother = claim(run.job(), schedule, planned, context.task().id());
+            ofAnother = claim(
+                    new RunClaim(context.task().id(), run.job(), schedule, run.after(), planned, late.isPresent()));
         } catch (IOException e) {
             if (!context.mayWait()) {
                 recordFailure(run.job(), now);
@@ -182,12 +183,31 @@ public class BackupScheduler implements TaskHandler {
         } finally {
             planner.planAfter(run.job(), timing, ofAnother.orElse(planned));
         }
-        Optional<String> late = timing.whyLate(planned, now);
-        if (ofAnother.isEmpty() && late.isPresent()) {
+
+        if (ofAnother.isEmpty() && late.isPresent() && !hasSubmitted(run.job(), planned)) {
             recordFailure(run.job(), now);
             throw TaskFailure.terminal(late.get());
         }
-        return ofAnother.isEmpty();
+        return ofAnother.isEmpty() && late.isEmpty();
+    }
+
+    /** A clock that was far behind for a moment passes a planned time again, which was not missed. */
+    private boolean hasSubmitted(ScheduledJob job, Instant planned) {
+        return queue.tasks(TYPE)
+                .filter(task -> task.saved().isPresent())
+                .flatMap(task -> PlannedRun.of(task).stream())
+                .anyMatch(run -> run.job().equals(job) && run.planned().equals(planned));
+    }
+
+    /** Tells whether a task of the schedule has failed to begin a verification or a rehearsal, given as the type of its job. */
+    public static boolean hasLeftOut(Task task, String type, Location location) {
+        return task.type().equals(TYPE)
+                && task.state() == TaskState.FAILED
+                && PlannedRun.of(task)
+                        .map(PlannedRun::job)
+                        .filter(job -> job.kind().label().equals(type)
+                                && job.location().equals(location))
+                        .isPresent();
     }
 
     private void recordFailure(ScheduledJob job, Instant now) {
@@ -201,8 +221,7 @@ public class BackupScheduler implements TaskHandler {
      *
      * @return empty if the task has it; otherwise the planned time of the run that another member has made instead
      */
-    protected Optional<Instant> claim(ScheduledJob job, Schedule schedule, Instant planned, TaskId task)
-            throws IOException {
+    protected Optional<Instant> claim(RunClaim claim) throws IOException {
         return Optional.empty();
     }
 
@@ -227,13 +246,9 @@ public class BackupScheduler implements TaskHandler {
 
     private Optional<String> whyLate(Task backup, PlannedRun run, Timing timing) {
         // A job that waits until a later planned time serves that one, whose own run is skipped.
-        Function<Instant, Optional<String>> lateAt =
-                time -> timing.whyLate(timing.schedule().latest(run.planned(), time), time);
-        return lateAt.apply(backup.createdAt()).isPresent()
-                ? Optional.empty()
-                : lateAt.apply(clock.instant())
-                        .map(reason ->
-                                reason + backup.lastError().map(": "::concat).orElse(""));
+        Instant now = clock.instant();
+        return timing.whyLate(timing.schedule().latest(run.planned(), now), now)
+                .map(reason -> reason + backup.lastError().map(": "::concat).orElse(""));
     }
 
     private void submitBackup(TaskContext context, Location location) {
@@ -247,13 +262,16 @@ public class BackupScheduler implements TaskHandler {
 
     /** Returns the same id in each attempt, so that no backup is submitted twice. */
     private BackupId backupId(TaskContext context) {
-        Optional<String> saved = context.saved().filter(text -> !text.equals(REQUESTED));
+        boolean isRetried = EndedBackup.isRetriedRun(context.task());
+        Optional<String> saved = context.saved().filter(any -> !isRetried);
         if (saved.isPresent()) {
             return new BackupId(saved.get());
         }
         BackupId id = new BackupId(
                 ID_PREFIX + TIME.format(clock.instant()) + "-" + String.format(Locale.ROOT, "%08x", random.nextInt()));
-        context.save(id.value());
+        if (!isRetried) { // That task keeps its earlier failure there.
+            context.save(id.value());
+        }
         return id;
     }
 

@@ -64,12 +64,19 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
     /** Returns the text that a job saves when it is retried. For a backup it is the failure, which its record shows no longer. */
     static Optional<String> savedOnRetry(Task job) {
         if (job.type().equals(BackupScheduler.TYPE)) {
-            return job.saved().or(() -> Optional.of(BackupScheduler.REQUESTED));
+            return Optional.of(ofFailedRun(job).map(EndedBackup::asSaved).orElse("{}"));
         }
         Optional<EndedBackup> failure = job.type().equals(BackupTask.TYPE) ? ofBackup(job) : Optional.empty();
-        return failure.map(ended ->
-                        new String(JsonWriter.object(json -> json.object(BEFORE_RETRY, ended::write)), UTF_8))
-                .or(job::saved);
+        return failure.map(EndedBackup::asSaved).or(job::saved);
+    }
+
+    private String asSaved() {
+        return new String(JsonWriter.object(json -> json.object(BEFORE_RETRY, this::write)), UTF_8);
+    }
+
+    /** Tells whether an operator has retried a job of the schedule. Otherwise such a job saves only the id of its backup. */
+    static boolean isRetriedRun(Task job) {
+        return job.saved().filter(text -> text.startsWith("{")).isPresent();
     }
 
     private static Optional<EndedBackup> beforeRetry(Task job) {
@@ -99,8 +106,11 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
                 of(job, request.location().toString(), request.tables().isEmpty(), kind, error));
     }
 
-    /** Reads a failed job of the schedule. Empty unless it was to begin a backup. */
+    /** Reads a job of the schedule. Empty unless it has failed to begin a backup, now or before a retry. */
     static Optional<EndedBackup> ofFailedRun(Task job) {
+        if (job.state() != TaskState.FAILED) {
+            return isRetriedRun(job) ? beforeRetry(job) : Optional.empty();
+        }
         return PlannedRun.of(job)
                 .map(PlannedRun::job)
                 .filter(run -> run.kind().makesBackup())

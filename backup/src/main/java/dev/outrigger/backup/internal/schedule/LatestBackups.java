@@ -24,7 +24,6 @@ import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -99,7 +98,7 @@ public final class LatestBackups {
         Stream.concat(scheduled.stream(), Stream.of(UNSCHEDULED))
                 .forEach(series -> lastToEnd(newestFirst, series).ifPresent(backup -> latest.put(series, backup)));
         newestFirst.stream()
-                .filter(job -> job.type().equals(BackupScheduler.TYPE) && job.state() == TaskState.FAILED)
+                .filter(job -> job.type().equals(BackupScheduler.TYPE))
                 .flatMap(job -> EndedBackup.ofFailedRun(job).stream())
                 .forEach(run -> latest.merge(run.location(), run, BinaryOperator.maxBy(byTime())));
         return latest;
@@ -163,6 +162,7 @@ public final class LatestBackups {
                 .filter(series -> series.getKey().equals(UNSCHEDULED) || scheduled.contains(series.getKey()))
                 .map(Map.Entry::getValue)
                 .filter(EndedBackup::isFailure)
+                .filter(backup -> !paused || backup.kind() != Kind.CANCELED) // The pause itself cancels.
                 .sorted(byTime().reversed())
                 .toList();
     }

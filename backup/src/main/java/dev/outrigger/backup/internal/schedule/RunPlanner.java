@@ -73,17 +73,22 @@ final class RunPlanner {
             queue.enqueue(request(run.job(), timing, now, now));
             cancel(task);
         } else if (!isPlannedBy(timing, run)) {
-            // A past time of the new schedule counts as missed only if the old one has missed a run too.
-            Instant next = schedule.next(run.after());
-            plan(
-                    run.job(),
-                    timing,
-                    run.after(),
-                    next.isBefore(now) && run.planned().isAfter(now) ? schedule.next(now) : next);
+            plan(run.job(), timing, run.after(), firstAfterChange(run, schedule, now));
             cancel(task);
         } else if (schedule.followsWallClock()) {
             queue.followWallClock(task.id());
         }
+    }
+
+    /** A past time of the new schedule counts as missed only if the old one has missed a run too. */
+    private static Instant firstAfterChange(PlannedRun old, Schedule schedule, Instant now) {
+        Instant next = schedule.next(old.after());
+        if (!next.isBefore(now) || !old.planned().isAfter(now)) {
+            return next;
+        }
+        // A shorter interval must not postpone the run that was recorded.
+        Instant fromNow = schedule.next(now);
+        return schedule.followsWallClock() || fromNow.isBefore(old.planned()) ? fromNow : old.planned();
     }
 
     /** A record of version 1 does not name its schedule, which was an interval. It fits if it is due one interval after it was made. */
@@ -106,8 +111,15 @@ final class RunPlanner {
                 .filter(task -> isOf(job, task))
                 .findFirst()
                 .flatMap(PlannedRun::of)
-                .filter(run -> timing.schedule().followsWallClock()
-                        && run.after().isBefore(now.plus(BackupScheduler.MAX_SETBACK)));
+                .filter(run -> run.after().isBefore(now.plus(BackupScheduler.MAX_SETBACK)));
+        if (!timing.schedule().followsWallClock()) {
+            // The interval goes on through a pause.
+            Instant from = last.filter(run -> !skipsCanceled && run.schedule().equals(timing.signature()))
+                    .map(run -> timing.schedule().latest(run.after(), now))
+                    .orElse(now);
+            plan(job, timing, from, timing.schedule().next(from));
+            return;
+        }
         Instant after = last.map(PlannedRun::after).filter(now::isBefore).orElse(now);
         Instant from = last.map(PlannedRun::planned)
                 .filter(canceled -> skipsCanceled && canceled.isAfter(after))
@@ -118,7 +130,11 @@ final class RunPlanner {
     /** Plans the run that follows a planned time, unless a run of the job waits already. */
     synchronized void planAfter(ScheduledJob job, Timing timing, Instant last) {
         if (waiting(job).isEmpty()) {
-            plan(job, timing, last, timing.schedule().next(last));
+            // An interval does not wait for the clock of a member that is ahead.
+            Instant now = queue.now();
+            boolean fromNow = !timing.schedule().followsWallClock()
+                    && last.isAfter(now.plus(BackupScheduler.MAX_CLOCK_DIFFERENCE));
+            plan(job, timing, last, timing.schedule().next(fromNow ? now : last));
         }
     }
 

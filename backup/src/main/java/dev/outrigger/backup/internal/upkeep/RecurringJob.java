@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.jobs.MaintenanceRequest;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.VerifyTask;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.task.Backoff;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -123,7 +124,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
     }
 
     private Stream<Task> runs(Collection<Task> newestFirst) {
-        return newestFirst.stream().filter(job -> job.type().equals(type) && isRun(job));
+        return newestFirst.stream()
+                .filter(job -> job.type().equals(type) ? isRun(job) : BackupScheduler.hasLeftOut(job, type, location));
     }
 
     /** A rehearsal that an operator has requested counts only if it shows that rehearsals work again. */

@@ -17,6 +17,7 @@ class CalendarScheduleTest {
         2:05:00         | Asia/Kolkata        | 2026-11-21T00:00 | 2026-11-21T20:35 | 2026-11-22T20:35
         @Weekly         | UTC                 | 2026-11-21T00:00 | 2026-11-22T00:00 | 2026-11-29T00:00
         0  2 ? * Mon-FRI| UTC                 | 2026-11-20T00:00 | 2026-11-20T02:00 | 2026-11-23T02:00
+        0 2 * * sat-sun | UTC                 | 2026-11-21T03:00 | 2026-11-22T02:00 | 2026-11-28T02:00
         0 2 * * 6-7     | UTC                 | 2026-11-21T03:00 | 2026-11-22T02:00 | 2026-11-28T02:00
         0 2 1 * mon     | UTC                 | 2026-11-24T00:00 | 2026-11-30T02:00 | 2026-12-01T02:00
         0 2 */1 * mon   | UTC                 | 2026-11-24T00:00 | 2026-11-30T02:00 | 2026-12-07T02:00
@@ -49,6 +50,7 @@ class CalendarScheduleTest {
         0 2 * * ? *                     | such as '0 2 * * 1-5'
         0 2 * * * /usr/bin/backup       | such as '0 2 * * 1-5'
         *-*-* 02:00:00                  | a time such as 02:00
+        0 2, 14 * * *                   | no space after
         2am                             | a time such as 02:00
         H 2 * * *                       | other dialects
         0 2 L * *                       | day of the month: 'L'
