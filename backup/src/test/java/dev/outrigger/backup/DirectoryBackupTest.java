@@ -14,6 +14,8 @@ import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.ops.health.RunFile;
@@ -528,6 +530,9 @@ class DirectoryBackupTest {
             write(volume + "/1.db", "one");
             start(settings());
             String reason = "table: 'users' cannot be replaced, since '" + volume + "' is a mount point";
+            HealthResult atStart = sidecar.checks.get("backup-tables").check();
+            assertThat(atStart.status()).isEqualTo(HealthStatus.DEGRADED);
+            assertThat(atStart.message()).contains("a restore would fail: " + reason);
 
             assertThat(warningsOf(backUp("b1"))).singleElement().asString().startsWith(reason);
             assertThat(post("/restore?dry_run=metadata", "b1", ",\"restore_mode\":\"overwrite\""))

@@ -1,8 +1,5 @@
 package dev.outrigger.backup.directory;
 
-import static dev.outrigger.backup.internal.host.TableException.quoted;
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
 import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
@@ -10,251 +7,64 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
-import dev.outrigger.file.internal.FileTree;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Knows which entries of the data directory are tables, and what a backup leaves out. Safe for use by many threads. */
-final class DataDirectory implements TableLayout {
+/** Knows where the tables of the host and the files of the library are. Safe for use by many threads. */
+abstract sealed class DataDirectory implements TableLayout permits Subdirectories, SingleDirectory {
 
-    /** The directory of the library within the data directory. */
+    /** The name of the directory of the library within the data directory. */
     static final String OWN = ".outrigger";
 
-    /** So that the stand-in is a valid name, whatever its characters are. */
-    private static final int STAND_IN_CHARACTERS = 24;
+    final DirectoryTablesBuilder settings;
 
-    final Path root;
-    final Path realRoot;
+    /** The directory of the library, on the file system of the tables. */
+    final Path own;
+
+    final Path realOwn;
     final StagingDirectory staging;
     final Reopening reopening;
 
-    private final DirectoryTablesBuilder settings;
-    private final ReservedDirectories reserved;
-
-    DataDirectory(DirectoryTablesBuilder settings) throws IOException {
+    DataDirectory(DirectoryTablesBuilder settings, Path own, Path realOwn) {
         this.settings = settings;
-        this.root = settings.root;
-        this.realRoot = root.toRealPath();
-        this.reserved = new ReservedDirectories(root, realRoot);
-        this.staging = new StagingDirectory(root.resolve(OWN).resolve("restores"));
+        this.own = own;
+        this.realOwn = realOwn;
+        this.staging = new StagingDirectory(own.resolve("restores"));
         this.reopening = new Reopening(settings, this);
+    }
+
+    abstract List<TableName> tables() throws IOException;
+
+    /** Tells whether a table exists whose name passes a test. */
+    abstract boolean hasTable(Predicate<TableName> counts) throws IOException;
+
+    abstract boolean exists(TableName table) throws IOException;
+
+    /** Tells whether there is something to back up under this name. Fails if there is, and no snapshot can take it. */
+    abstract boolean hasData(TableName table) throws IOException;
+
+    /** Tells whether the host has dropped a table by deleting its directory. */
+    abstract boolean isDeleted(TableName table) throws IOException;
+
+    /** Returns the directory of a table, which may not exist. */
+    abstract Path directory(TableName table) throws TableException;
+
+    /** Returns that directory as the system names it in its lists of open files and mounts. */
+    abstract Path realDirectory(TableName table);
+
+    /** Returns a directory that exists on the file system of the tables. */
+    final Path volume() {
+        return own.resolveSibling("");
     }
 
     @Override
     public List<ClosedTables> closedTables() {
         return List.of(reopening);
-    }
-
-    @Override
-    public void reserveFile(Path file) {
-        reserved.addFile(file);
-    }
-
-    @Override
-    public void reserve(String content, Path directory) throws IOException {
-        reserved.add(content, directory);
-        requireNotDeclared();
-    }
-
-    @Override
-    public Optional<TableName> tableAround(Path directory) throws IOException {
-        for (String name : reserved.entriesAround(directory)) {
-            if (!name.startsWith(".") && whyNoTable(name).isEmpty()) {
-                return nameOf(root.resolve(name));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private void requireNotDeclared() throws IOException {
-        if (settings.tables.isPresent()) {
-            for (Map.Entry<String, String> entry : reserved.byName().entrySet()) {
-                // No host means lost+found by a test that accepts all but some names.
-                if (!entry.getKey().equals(ReservedDirectories.LOST_AND_FOUND)
-                        && settings.tables.get().test(entry.getKey())) {
-                    throw new IllegalArgumentException("tables: accepts " + quoted(entry.getKey()) + ", but "
-                            + entry.getValue() + " (expected: a test that is false for this name)");
-                }
-            }
-        }
-    }
-
-    /** Lists the tables. One whose name no table can have gets a stand-in, so that it fails by itself. So does a reserved one with data. */
-    List<TableName> tables() throws IOException {
-        List<TableName> tables = new ArrayList<>();
-        for (Path entry : FileTree.list(root)) {
-            if (whyLeftOut(entry).isEmpty()
-                    || dataLeftOut(String.valueOf(entry.getFileName())).isPresent()) {
-                tables.add(nameOf(entry).orElseGet(() -> standIn(entry)));
-            }
-        }
-        return tables;
-    }
-
-    /** Tells whether a table exists whose name passes a test. */
-    boolean hasTable(Predicate<TableName> counts) throws IOException {
-        for (Path entry : FileTree.list(root)) {
-            if (nameOf(entry).map(counts::test).orElse(true)
-                    && whyLeftOut(entry).isEmpty()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Tells whether the directory of a table is gone. Fails if that of the library is gone too, as on a volume that is missing for now. */
-    boolean isDeleted(TableName table) throws IOException {
-        boolean isGone = Files.notExists(directory(table), NOFOLLOW_LINKS);
-        if (isGone && !Files.exists(root.resolve(OWN))) {
-            throw new NoSuchFileException(root.resolve(OWN).toString());
-        }
-        return isGone;
-    }
-
-    /** Returns a file of the host in a directory that would be a table if it did not hold the state or backups. */
-    private Optional<String> dataLeftOut(String name) throws IOException {
-        return name.startsWith(".")
-                        || settings.tables.filter(tables -> !tables.test(name)).isPresent()
-                ? Optional.empty()
-                : reserved.findOtherData(name, settings.excluded);
-    }
-
-    /** Fails if a directory that is no table has data that the host expects in its backups. */
-    void requireNoDataLeftOut(TableName table) throws IOException {
-        Optional<String> file = dataLeftOut(table.value());
-        if (file.isPresent()) {
-            throw new TableException(
-                    "directory: " + quoted(table.value()) + " is left out since "
-                            + whyNoTable(table).orElseThrow() + ", but it has other data too, such as "
-                            + quoted(file.get())
-                            + " (expected: the state and the roots of backups outside the tables, or a name that the setting tables leaves out)");
-        }
-    }
-
-    private Optional<String> whyLeftOut(Path entry) throws IOException {
-        String name = String.valueOf(entry.getFileName());
-        Optional<String> reason = whyNoTable(name);
-        if (reason.isPresent()) {
-            return reason;
-        }
-        if (name.startsWith(".")) {
-            return Optional.of("no table has a dot at the start of its name");
-        }
-        // A link counts, so that its backup fails: it may lead to a table, perhaps on a volume that is missing now.
-        return Files.isDirectory(entry) || (Files.isSymbolicLink(entry) && !Files.exists(entry))
-                ? Optional.empty()
-                : Optional.of("only directories are tables; move a file into one to back it up");
-    }
-
-    @Override
-    public Optional<String> whyNoTable(TableName table) throws IOException {
-        return whyNoTable(table.value());
-    }
-
-    private Optional<String> whyNoTable(String name) throws IOException {
-        return Optional.ofNullable(reserved.byName().get(name))
-                .or(() -> settings.tables
-                        .filter(tables -> !tables.test(name))
-                        .map(tables -> "the setting tables leaves it out"));
-    }
-
-    private static Optional<TableName> nameOf(Path entry) {
-        try {
-            return Optional.ofNullable(entry.getFileName())
-                    .filter(FileNames::isExact)
-                    .map(name -> new TableName(name.toString()));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static TableName standIn(Path entry) {
-        String name = String.valueOf(entry.getFileName()).replaceAll("[^ -~]", "?");
-        return new TableName(name.substring(0, Math.min(STAND_IN_CHARACTERS, name.length())) + "~"
-                + Integer.toHexString(entry.getFileName().hashCode()));
-    }
-
-    /** Fails if a table that does not exist is the stand-in of a directory. */
-    void requireNoStandIn(TableName table) throws IOException {
-        if (!table.value().contains("~")) {
-            return;
-        }
-        for (Path entry : FileTree.list(root)) {
-            if (nameOf(entry).isEmpty() && standIn(entry).equals(table)) {
-                throw new TableException("directory: " + quoted(String.valueOf(entry.getFileName()))
-                        + " cannot be the name of a table (expected: at most 96 bytes when percent-encoded, and "
-                        + FileNames.LOCALE_REMEDY + " the directory)");
-            }
-        }
-    }
-
-    boolean exists(TableName table) throws IOException {
-        return whyNoDirectory(table).isEmpty()
-                && whyNoTable(table).isEmpty()
-                && Files.exists(root.resolve(table.value()), NOFOLLOW_LINKS);
-    }
-
-    /** Returns the directory with the name of a table, which may not exist. */
-    Path directory(TableName table) throws TableException {
-        Optional<String> reason = whyNoDirectory(table);
-        if (reason.isPresent()) {
-            throw new TableException(reason.get());
-        }
-        return root.resolve(table.value());
-    }
-
-    private Optional<String> whyNoDirectory(TableName table) {
-        String name = table.value();
-        try {
-            Path directory = root.resolve(name);
-            return !name.startsWith(".")
-                            && root.equals(directory.getParent())
-                            && name.equals(String.valueOf(directory.getFileName()))
-                    ? Optional.empty()
-                    : Optional.of("table: " + quoted(name)
-                            + " (expected: the name of a directory, without a dot at its start)");
-        } catch (InvalidPathException e) {
-            return Optional.of("table: " + quoted(name) + " (expected: " + FileNames.LOCALE_REMEDY + " the table)");
-        }
-    }
-
-    @Override
-    public Optional<String> whyNotRestorable(TableName table) throws IOException {
-        Optional<String> malformed = whyNoDirectory(table);
-        if (malformed.isPresent()) {
-            return malformed;
-        }
-        Optional<String> reason = whyNoTable(table).map(why -> "is no table: " + why + " (expected: another name)");
-        return (reason.isPresent() ? reason : whyNotRenamable(table.value()))
-                .map(why -> "table: " + quoted(table.value()) + " " + why);
-    }
-
-    private Optional<String> whyNotRenamable(String name) throws IOException {
-        Optional<String> mount = MountPoints.find(settings.process, realRoot, name);
-        if (mount.isEmpty()) {
-            mount = MountPoints.find(settings.process, realRoot, OWN);
-        }
-        if (mount.isPresent()) {
-            return Optional.of("cannot be replaced, since " + quoted(mount.get()) + " is a mount point (expected: one"
-                    + " volume for the whole data directory; until then, restore the table under another name)");
-        }
-        Path directory = root.resolve(name);
-        if (Files.isRegularFile(directory, NOFOLLOW_LINKS)) {
-            return Optional.of("would replace a file that is no table (expected: another name)");
-        }
-        return Files.isWritable(root) && (Files.isWritable(directory) || !Files.exists(directory))
-                ? Optional.empty()
-                : Optional.of("cannot be replaced (expected: the process may write to it and to the data directory)");
     }
 
     @Override
@@ -265,28 +75,12 @@ final class DataDirectory implements TableLayout {
     }
 
     @Override
-    public List<String> warnings() throws IOException {
-        Map<String, FileNames> byReason = new LinkedHashMap<>();
-        for (Path entry : FileTree.list(root)) {
-            String name = String.valueOf(entry.getFileName());
-            if (!name.equals(OWN)) {
-                whyLeftOut(entry)
-                        .ifPresent(reason -> byReason.computeIfAbsent(reason, first -> new FileNames())
-                                .add(name));
-            }
-        }
-        return byReason.entrySet().stream()
-                .map(entry -> "left out " + entry.getValue() + ": " + entry.getKey())
-                .toList();
-    }
-
-    @Override
     public List<String> warnings(TableSnapshot snapshot) throws IOException {
         List<String> warnings = new ArrayList<>();
         if (snapshot instanceof DirectorySnapshot taken) {
             whyNotRestorable(taken.table().name).ifPresent(warnings::add);
             long bytes = taken.files().stream().mapToLong(ShardFile::bytes).sum();
-            long volume = new File(root.toString()).getTotalSpace();
+            long volume = new File(volume().toString()).getTotalSpace();
             if (volume > 0 && bytes > volume) {
                 warnings.add("table " + taken.table().name + " needs a larger volume to be restored: its files have "
                         + bytes + " bytes with their holes, and this one " + volume);
@@ -298,12 +92,11 @@ final class DataDirectory implements TableLayout {
 
     @Override
     public Optional<String> wouldRemove(TableName table) throws IOException {
-        return RemovedFiles.describe(table, directory(table), settings.excluded);
+        return RemovedFiles.describe(table, directory(table), settings);
     }
 
     @Override
     public Optional<String> removes(RestoreId restore, TableName table) throws IOException {
-        return RemovedFiles.describe(
-                table, staging.table(restore, table).resolve(TableExchange.REPLACED), settings.excluded);
+        return RemovedFiles.describe(table, staging.table(restore, table).resolve(TableExchange.REPLACED), settings);
     }
 }

@@ -21,28 +21,28 @@ final class DataDirectoryLock implements Closeable {
     /** The locks that are not closed. Static, since a file lock belongs to the process. Guarded by itself. */
     private static final List<DataDirectoryLock> HELD = new ArrayList<>();
 
-    private final Path root;
+    private final Path own;
     private final LockFile file;
 
-    private DataDirectoryLock(Path root, LockFile file) {
-        this.root = root;
+    private DataDirectoryLock(Path own, LockFile file) {
+        this.own = own;
         this.file = file;
     }
 
     /**
      * Takes the lock. Returns none if it cannot be taken here.
      *
-     * @param root a real path
+     * @param own the real path of the directory of the library
      * @param shown the path in messages
      * @throws IOException if another process has it
      */
-    static Optional<DataDirectoryLock> take(Path root, Path shown) throws IOException {
-        Path path = root.resolve(DataDirectory.OWN).resolve("lock");
+    static Optional<DataDirectoryLock> take(Path own, Path shown) throws IOException {
+        Path path = own.resolve("lock");
         synchronized (HELD) {
             try {
-                DurableFile.createDirectories(root.resolve(DataDirectory.OWN));
+                DurableFile.createDirectories(own);
                 Optional<DataDirectoryLock> lock =
-                        LockFile.tryLock(path).or(() -> heldAt(root)).map(file -> new DataDirectoryLock(root, file));
+                        LockFile.tryLock(path).or(() -> heldAt(own)).map(file -> new DataDirectoryLock(own, file));
                 lock.ifPresent(HELD::add);
                 if (lock.isPresent() || LockFile.isLockedHere(path)) { // Another class loader may have it.
                     return lock;
@@ -57,9 +57,17 @@ final class DataDirectoryLock implements Closeable {
         throw new IOException("root: another process uses " + shown + " (expected: one that has ended)");
     }
 
-    private static Optional<LockFile> heldAt(Path root) {
+    /** Fails if another process has the lock. */
+    static void requireFree(Path own, Path shown) throws IOException {
+        Optional<DataDirectoryLock> lock = take(own, shown);
+        if (lock.isPresent()) {
+            lock.get().close();
+        }
+    }
+
+    private static Optional<LockFile> heldAt(Path own) {
         return HELD.stream()
-                .filter(lock -> lock.root.equals(root))
+                .filter(lock -> lock.own.equals(own))
                 .map(lock -> lock.file)
                 .reduce((older, newer) -> newer);
     }

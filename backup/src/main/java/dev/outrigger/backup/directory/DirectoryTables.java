@@ -34,11 +34,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 
 /**
- * Backs up and restores the tables of a host that keeps each one in a directory of its own. The name of the directory is that of the table.
+ * Backs up and restores data that a host keeps in directories: {@linkplain #oneTable one directory} whose parts belong together, or
+ * {@linkplain #builder independent tables} in a directory each.
  *
  * <pre>{@code
- * DirectoryTables tables = DirectoryTables.builder(data, store::close, store::open).open();
- * store.openAll();
+ * DirectoryTables tables = DirectoryTables.oneTable(data, table -> engine.stop(), table -> engine.start()).open();
+ * engine.start();
  * Backups backups = Backups.builder("node-1", "my-store", "1.0", tables, tables, state).root("file:///var/backups").open();
  * }</pre>
  *
@@ -48,9 +49,9 @@ import java.util.concurrent.locks.Lock;
  *   <li>A restored table replaces the old one with two renames while the host has closed it. If the process ends in between, the next
  *       {@linkplain DirectoryTablesBuilder#open() start} puts the old table back, and the restore continues. If the host cannot open the
  *       restored table, the old one is put back too.
- *   <li>The directory with the tables also contains {@code .outrigger}, and a restored table the file {@code .outrigger-restore}. Names that
+ *   <li>A directory with several tables also contains {@code .outrigger}, and a restored table the file {@code .outrigger-restore}. Names that
  *       begin with a dot are no tables. Neither are {@code lost+found} and the directories that hold the state or a backup root.
- *   <li>Symbolic links are never followed. The backup of a table that is or contains one fails. Owners, permissions and times are
+ *   <li>Symbolic links within the data directory are never followed. The backup of a table that is or contains one fails. Owners, permissions and times are
  *       not part of a backup.
  * </ul>
  *
@@ -82,9 +83,9 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         super(data);
         this.settings = settings;
         this.data = data;
-        this.guard = LockGuard.of(settings.process, data.realRoot);
+        this.guard = LockGuard.of(settings.process, data.realOwn);
         this.staging = data.staging;
-        this.temporary = data.root.resolve(DataDirectory.OWN).resolve("temporary");
+        this.temporary = data.own.resolve("temporary");
     }
 
     /** Opens or closes a table of the host. */
@@ -111,7 +112,25 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     }
 
     /**
-     * Creates a builder from the required settings.
+     * Creates a builder for an engine whose files are all in one directory. That directory is backed up and restored as a whole, as the
+     * table {@code data}. The state directory and the roots of backups must be outside it.
+     *
+     * <p>A restore renames the directory. So it must not be a mount point, and the process must be allowed to write to its parent. Otherwise
+     * only backups work, and the log and the check {@code backup-tables} say from the start what to do. The library keeps its files in
+     * {@code .NAME.outrigger} beside the directory, and touches nothing else in the parent.
+     *
+     * @param directory the directory of the engine, or a symbolic link to it. It need not exist
+     * @param closer stops the engine, if it runs: when it returns, nobody uses the files until the opener is called. If it throws, the engine
+     *     counts as running
+     * @param opener starts the engine again. If it throws, the library calls it again with pauses until it returns
+     */
+    public static DirectoryTablesBuilder oneTable(Path directory, TableAction closer, TableAction opener) {
+        return new DirectoryTablesBuilder(directory, true, closer, opener);
+    }
+
+    /**
+     * Creates a builder for a store in whose root each directory is a table of that name. Tables are restored one by one, so directories
+     * that belong together must be {@linkplain #oneTable one table}.
      *
      * @param root the directory with the tables, on one file system
      * @param closer closes a table, if it is open: when it returns, nobody uses the files until the opener is called. Reads and writes wait
@@ -120,12 +139,12 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      *     pauses until it returns. It is never called beside another action for the same table
      */
     public static DirectoryTablesBuilder builder(Path root, TableAction closer, TableAction opener) {
-        return new DirectoryTablesBuilder(root, closer, opener);
+        return new DirectoryTablesBuilder(root, false, closer, opener);
     }
 
     /** Completes or reverts what the last process has begun. */
     void recover() throws IOException {
-        lock = DataDirectoryLock.take(data.realRoot, data.root);
+        lock = DataDirectoryLock.take(data.realOwn, settings.root);
         try {
             for (Staging staged : staging.list()) {
                 exchange(staged.restore(), staged.table()).recover();
@@ -157,8 +176,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         Path directory = data.directory(table);
         return liveTables.computeIfAbsent(
                 table,
-                name -> new LiveTable(
-                        name, directory, data.realRoot.resolve(name.value()), guard, data.reopening, settings));
+                name -> new LiveTable(name, directory, data.realDirectory(name), guard, data.reopening, settings));
     }
 
     @Override
@@ -168,12 +186,14 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     @Override
     public Optional<TableSnapshot> snapshot(TableName table) throws Exception {
-        if (!exists(table)) {
-            data.requireNoStandIn(table);
-            data.requireNoDataLeftOut(table);
+        if (!hasData(table)) {
             return Optional.empty();
         }
         return Optional.ofNullable(take(List.of(live(table))).get(table));
+    }
+
+    private synchronized boolean hasData(TableName table) throws IOException {
+        return data.hasData(table);
     }
 
     /** Takes the snapshots of the tables that have the same lock together. To hold several locks at once could be a deadlock. */
@@ -249,7 +269,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     @Override
     public long usableBytes() throws IOException {
-        return Files.getFileStore(data.root).getUsableSpace();
+        return Files.getFileStore(data.volume()).getUsableSpace();
     }
 
     @Override
@@ -299,14 +319,13 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             throw new TableException(obstacle.get());
         }
         EmptyDirectories.create(staged);
-        boolean replaces = exists(table);
+        requireReplaceable(staged);
+        boolean replaces = settings.isOneTable || exists(table); // An engine can run before it has a file.
         if (replaces) {
-            if (!staged.replaces()) {
-                throw new TableExistsException(table);
-            }
             settings.closer.run(table);
         }
         try {
+            requireReplaceable(staged); // The engine may have written its first file when it was closed.
             exchange.run();
             settings.opener.run(table);
         } catch (Exception | Error e) { // Perhaps there is no memory to open the table.
@@ -315,6 +334,12 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             throw e;
         }
         data.reopening.remove(table);
+    }
+
+    private void requireReplaceable(StagedTable staged) throws IOException, TableExistsException {
+        if (!staged.replaces() && exists(staged.table())) {
+            throw new TableExistsException(staged.table());
+        }
     }
 
     /** Puts the replaced table back and opens it. */

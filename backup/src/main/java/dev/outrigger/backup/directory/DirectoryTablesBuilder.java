@@ -3,7 +3,6 @@ package dev.outrigger.backup.directory;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.file.internal.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -12,7 +11,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Configures and opens {@link DirectoryTables}. {@link DirectoryTables#builder} creates one.
+ * Configures and opens {@link DirectoryTables}. {@link DirectoryTables#oneTable} and {@link DirectoryTables#builder}
+ * create one.
  *
  * <p>No setting is required. With the defaults, a snapshot closes its table, links or copies the files, and opens the
  * table again. {@link #writeLock}, {@link #appendOnly} and {@link #excluded} shorten the time for which the host's
@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 public final class DirectoryTablesBuilder {
 
     final Path root;
+    final boolean isOneTable;
     final DirectoryTables.TableAction closer;
     final DirectoryTables.TableAction opener;
     Optional<Function<? super TableName, ? extends Lock>> writeLock = Optional.empty();
@@ -35,8 +36,10 @@ public final class DirectoryTablesBuilder {
     Optional<DirectoryTables.Fingerprint> fingerprint = Optional.empty();
     TableExchange.StepListener listener = TableExchange.StepListener.NONE;
 
-    DirectoryTablesBuilder(Path root, DirectoryTables.TableAction closer, DirectoryTables.TableAction opener) {
+    DirectoryTablesBuilder(
+            Path root, boolean isOneTable, DirectoryTables.TableAction closer, DirectoryTables.TableAction opener) {
         this.root = requireNonNull(root, "root").toAbsolutePath();
+        this.isOneTable = isOneTable;
         this.closer = requireNonNull(closer, "closer");
         this.opener = requireNonNull(opener, "opener");
     }
@@ -100,8 +103,13 @@ public final class DirectoryTablesBuilder {
      * {@link IllegalArgumentException}. Without a predicate, other data in such a directory makes backups partial.
      *
      * @param isTable receives the name of a directory in the root, also of one that does not exist
+     * @throws IllegalStateException if this builder is from {@link DirectoryTables#oneTable}
      */
     public DirectoryTablesBuilder tables(Predicate<String> isTable) {
+        if (isOneTable) {
+            throw new IllegalStateException(
+                    "tables: set after oneTable (expected: excluded, to leave out a part of the table)");
+        }
         this.tables = Optional.of(requireNonNull(isTable, "isTable"));
         return this;
     }
@@ -146,7 +154,8 @@ public final class DirectoryTablesBuilder {
 
     /**
      * Prepares the root for backups and restores. This method creates the root if it does not exist, puts back each
-     * table whose restore was interrupted between two renames, and removes what snapshots have left.
+     * table whose restore was interrupted between two renames, and removes what snapshots have left. With
+     * {@link DirectoryTables#oneTable} it creates only the parent, and leaves the directory itself to the engine.
      *
      * <p><b>Call it before the host opens its tables</b>, in the only process that uses them.
      *
@@ -155,8 +164,8 @@ public final class DirectoryTablesBuilder {
      *     table has two versions because the host has created it again before this call
      */
     public DirectoryTables open() throws IOException {
-        DurableFile.createDirectories(root);
-        DirectoryTables opened = new DirectoryTables(this, new DataDirectory(this));
+        DataDirectory data = isOneTable ? SingleDirectory.open(this) : Subdirectories.open(this);
+        DirectoryTables opened = new DirectoryTables(this, data);
         opened.recover();
         return opened;
     }

@@ -41,7 +41,7 @@ final class LockGuard {
         this.root = root;
     }
 
-    /** @param root the real path of the data directory */
+    /** @param root the real path of the directory of the library, which no other data directory shares */
     static LockGuard of(Path process, Path root) {
         return WITH_STREAMS.stream()
                 .filter(guard -> guard.root.equals(root))

@@ -6,9 +6,12 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds volumes within the data directory. A restore renames a table, and that cannot move a mount point or cross one. */
 final class MountPoints {
@@ -18,32 +21,41 @@ final class MountPoints {
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
-    private MountPoints() {}
+    /** Empty if the system has no list. Then neither bind mounts nor deeper ones are found. */
+    private final NavigableSet<String> listed;
 
-    /**
-     * Returns a mount point at or below an entry of the data directory, relative to the data directory.
-     *
-     * @param process {@code /proc/self}
-     * @param root the real path of the data directory
-     */
-    static Optional<String> find(Path process, Path root, String entry) throws IOException {
-        Path directory = root.resolve(entry);
+    /** @param process {@code /proc/self} */
+    static MountPoints read(Path process) throws IOException {
         Path mounts = process.resolve("mountinfo");
-        if (!Files.isReadable(mounts)) { // Without the list, neither bind mounts nor deeper ones are found.
-            return Files.isDirectory(directory, NOFOLLOW_LINKS)
-                            && !Files.getFileStore(directory).equals(Files.getFileStore(root))
-                    ? Optional.of(entry)
-                    : Optional.empty();
-        }
-        String prefix = directory.toString();
-        return new String(Files.readAllBytes(mounts), UTF_8)
-                .lines()
+        String text = Files.isReadable(mounts) ? new String(Files.readAllBytes(mounts), UTF_8) : "";
+        return new MountPoints(text.lines()
                 .map(line -> line.split(" ", FIELD + 2))
                 .filter(fields -> fields.length > FIELD)
                 .map(fields -> unescape(fields[FIELD]))
-                .filter(mount -> mount.equals(prefix) || mount.startsWith(prefix + "/"))
-                .map(mount -> entry + mount.substring(prefix.length()))
-                .findFirst();
+                .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    private MountPoints(NavigableSet<String> listed) {
+        this.listed = listed;
+    }
+
+    /** @param directory a real path */
+    boolean isMountPoint(Path directory) throws IOException {
+        return listed.isEmpty()
+                ? Files.isDirectory(directory, NOFOLLOW_LINKS)
+                        && !Files.getFileStore(directory).equals(Files.getFileStore(directory.resolveSibling("")))
+                : listed.contains(directory.toString());
+    }
+
+    /** Returns a mount point at or below a real path, relative to the parent of that path. */
+    Optional<String> find(Path directory) throws IOException {
+        String name = String.valueOf(directory.getFileName());
+        String prefix = directory + "/";
+        return isMountPoint(directory)
+                ? Optional.of(name)
+                : Optional.ofNullable(listed.ceiling(prefix))
+                        .filter(mount -> mount.startsWith(prefix))
+                        .map(mount -> name + "/" + mount.substring(prefix.length()));
     }
 
     private static String unescape(String path) {

@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds what goes with a replaced table although backups leave it out: what is excluded, and links, sockets and devices. Used once. */
@@ -20,17 +19,17 @@ final class RemovedFiles extends TableVisitor {
 
     private final FileNames names = new FileNames();
 
-    private RemovedFiles(Path directory, Predicate<String> excluded) {
-        super(directory, excluded);
+    private RemovedFiles(Path directory, DirectoryTablesBuilder settings) {
+        super(directory, settings);
     }
 
     /** Returns a warning if the directory has such files. Never fails, since a restore must be able to replace a broken table. */
-    static Optional<String> describe(TableName table, Path directory, Predicate<String> excluded) {
+    static Optional<String> describe(TableName table, Path directory, DirectoryTablesBuilder settings) {
         if (!Files.isDirectory(directory, NOFOLLOW_LINKS)) {
             return Optional.empty();
         }
         String warning = "replacing table " + table + " removes what backups leave out: ";
-        RemovedFiles found = new RemovedFiles(directory, excluded);
+        RemovedFiles found = new RemovedFiles(directory, settings);
         try {
             found.walk();
         } catch (IOException | RuntimeException e) {

@@ -193,6 +193,11 @@ final class Reopening implements ClosedTables {
     }
 
     @Override
+    public DataDirectory layout() {
+        return data;
+    }
+
+    @Override
     public synchronized boolean isUnused() {
         return listener.isEmpty() && closed.isEmpty();
     }

@@ -152,7 +152,7 @@ final class ReservedDirectories {
     }
 
     /** Resolves the links in the part of a path that exists. */
-    private static Path realPath(Path path) {
+    static Path realPath(Path path) {
         try {
             return path.toRealPath();
         } catch (IOException e) {

@@ -49,7 +49,7 @@ final class SnapshotFiles extends TableVisitor {
     /** @param isClosed whether the host has closed the table */
     SnapshotFiles(
             DirectoryTablesBuilder settings, LiveTable table, Links links, SnapshotMoment moment, boolean isClosed) {
-        super(table.directory, settings.excluded);
+        super(table.directory, settings);
         this.settings = settings;
         this.table = table;
         this.links = links;

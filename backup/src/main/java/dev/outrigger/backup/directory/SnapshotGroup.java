@@ -68,7 +68,7 @@ final class SnapshotGroup implements Closeable {
     private void linkEarly(LiveTable table, Links links) throws IOException {
         boolean hasOwnLinks = table.openSnapshots.get() > 0;
         table.hasAliases = hasOwnLinks && table.hasAliases;
-        new TableVisitor(table.directory, settings.excluded) {
+        new TableVisitor(table.directory, settings) {
             @Override
             void visit(String name, Path file, BasicFileAttributes attributes) throws IOException {
                 if (attributes.fileKey() == null || !attributes.isRegularFile() || attributes.size() == 0) {

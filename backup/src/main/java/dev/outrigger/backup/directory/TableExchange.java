@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -115,6 +116,9 @@ final class TableExchange {
             move(table, staged);
         }
         if (Files.exists(replaced, NOFOLLOW_LINKS)) {
+            if (Files.isDirectory(table, NOFOLLOW_LINKS) && FileTree.list(table).isEmpty()) {
+                delete(table); // Start scripts create the directory if it is missing.
+            }
             if (Files.exists(table, NOFOLLOW_LINKS)) {
                 throw new FileAlreadyExistsException(
                         table.toString(),

@@ -8,7 +8,6 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Visits the files of a table that the host has not excluded. Does not follow symbolic links. Used by one thread, once. */
@@ -20,12 +19,12 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
     final List<String> emptyDirectories = new ArrayList<>();
 
     private final Path table;
-    private final Predicate<String> excluded;
+    private final DirectoryTablesBuilder settings;
     private boolean isEmpty;
 
-    TableVisitor(Path table, Predicate<String> excluded) {
+    TableVisitor(Path table, DirectoryTablesBuilder settings) {
         this.table = table;
-        this.excluded = excluded;
+        this.settings = settings;
     }
 
     /** @param name the path within the table, with {@code /} as the separator */
@@ -85,7 +84,10 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
     }
 
     private boolean isExcluded(String name) {
-        boolean isExcluded = !name.isEmpty() && excluded.test(name);
+        if (settings.isOneTable && SingleDirectory.FOREIGN.contains(name)) {
+            return true;
+        }
+        boolean isExcluded = !name.isEmpty() && settings.excluded.test(name);
         if (isExcluded) {
             excludedNames.add(name);
         }

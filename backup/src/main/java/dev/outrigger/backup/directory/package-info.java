@@ -10,6 +10,8 @@
  *                                                       file is renamed to "done"
  *   ROOT/.outrigger/temporary/…                         links and copies of open snapshots, and what is being deleted; removed at the next start
  * </pre>
+ *
+ * <p>If one directory {@code PARENT/NAME} is the table, {@code PARENT/.NAME.outrigger} takes the place of {@code ROOT/.outrigger}.
  */
 @NullMarked
 package dev.outrigger.backup.directory;

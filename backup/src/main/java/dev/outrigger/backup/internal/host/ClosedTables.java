@@ -12,6 +12,9 @@ public interface ClosedTables {
     /** Tells whether the host has a table beside these. Reads the disk, and calls the host. */
     boolean hasOtherTable();
 
+    /** Returns the layout that these tables belong to. */
+    TableLayout layout();
+
     /** Tells whether nobody watches and no table is closed. */
     boolean isUnused();
 

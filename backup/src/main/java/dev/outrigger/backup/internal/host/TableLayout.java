@@ -49,6 +49,11 @@ public interface TableLayout {
         return Optional.empty();
     }
 
+    /** Returns an obstacle for each table of the host that a restore could not replace. Reads the disk, and may call the host. */
+    default List<RestoreObstacle> obstacles() throws IOException {
+        return List.of();
+    }
+
     /** Tells whether two tables, whose snapshots were taken by one call, are of the same moment. */
     default boolean shareMoment(TableName one, TableName other) {
         return true;

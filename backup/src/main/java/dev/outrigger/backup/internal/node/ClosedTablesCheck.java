@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Reports the tables that a job has closed and that do not open. The check fails for any of them, and the gate of the same name closes if the
- * node has no other table. Safe for use by many threads.
+ * node has no other table. While all are open, the check has the result of {@link RestoreObstacleCheck}. Safe for use by many threads.
  */
 public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
 
@@ -26,6 +26,7 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
             "Repair the cause that the log outrigger.backup names, or restore the table. The node keeps trying to open it.";
 
     private final List<ClosedTables> watched;
+    private final RestoreObstacleCheck obstacles;
     private final ReadinessGate gate = ReadinessGate.opened(NAME);
     private final Runnable listener = this::updateGate;
 
@@ -34,6 +35,8 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
                 .flatMap(host -> TableLayout.of(host).closedTables().stream())
                 .distinct()
                 .toList();
+        this.obstacles = new RestoreObstacleCheck(
+                watched.stream().map(ClosedTables::layout).toList());
     }
 
     /** Begins to watch the tables. */
@@ -51,7 +54,7 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
         updateGate(); // The host may have created or dropped another table.
         List<String> reasons = reasons();
         return reasons.isEmpty()
-                ? HealthResult.healthy()
+                ? obstacles.check()
                 : HealthResult.unhealthy(describe(reasons)).withAction(ACTION);
     }
 

@@ -107,7 +107,7 @@ class BackupGuidesTest {
             restore(sidecar.client(), "first");
         }
         assertThat(file).hasContent("Ada");
-        assertThat(actions).containsExactly("close users", "open users", "close users", "open users");
+        assertThat(actions).containsExactly("close data", "open data", "close data", "open data");
     }
 
     @Test
@@ -130,11 +130,11 @@ class BackupGuidesTest {
 
             assertThat(client.get("/ready").statusCode()).isEqualTo(503);
             assertThat(client.get("/api/v1/status").body())
-                    .contains("gate:backup-tables", "a backup has closed table users", "restore the table");
+                    .contains("gate:backup-tables", "a backup has closed table data", "restore the table");
             String overwrite = request("first", ",\"restore_mode\":\"overwrite\"");
             assertThat(client.send("POST", "/api/v1/restore", overwrite).statusCode())
                     .isEqualTo(202);
-            await().until(() -> client.get("/api/v1/jobs?type=restore").body().contains("has closed table users"));
+            await().until(() -> client.get("/api/v1/jobs?type=restore").body().contains("has closed table data"));
             failing.set(false);
             await().until(() -> client.get("/ready").statusCode() == 200);
         }

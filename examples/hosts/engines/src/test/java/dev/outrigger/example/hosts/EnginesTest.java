@@ -2,7 +2,9 @@ package dev.outrigger.example.hosts;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.directory.DirectoryTables;
@@ -18,7 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +95,7 @@ class EnginesTest {
             assertThat(store.lostLocks).as("files that have lost their locks").isEmpty();
             assertThat(engine.check(data.resolve(BusyStore.LIVE))).isEqualTo(store.acknowledged.get());
             for (int backup = 0; backup < BACKUPS; backup++) {
-                restoreAsCopy(backup);
+                restore(backup, BusyStore.LIVE, "copy");
                 assertThat(engine.check(data.resolve("copy"))).isGreaterThanOrEqualTo(before.get(backup));
             }
         }
@@ -107,8 +112,51 @@ class EnginesTest {
                 store.acknowledged.get() / 1_000);
     }
 
+    @Test
+    void anEngineOnAMountPointIsToldAtTheStartAndIsRestoredIntoASubdirectory() throws Exception {
+        Engine engine = new RocksDbEngine();
+        Path volume = Files.createDirectory(directory.resolve("volume"));
+        assumeTrue(run("mount", "-t", "tmpfs", "none", volume.toString()), "this process may not mount a file system");
+        try {
+            asOneTable(engine, volume, 100, () -> {
+                await().untilAsserted(() -> assertThat(send(HttpRequest.newBuilder(URI.create(api + "/status"))))
+                        .contains("\"health\":\"degraded\"", "'volume' is a mount point", "a new directory"));
+                await().untilAsserted(() ->
+                        send(HttpRequest.newBuilder(URI.create(api).resolve("/ready"))));
+                backUp(0);
+                System.out.println(send(HttpRequest.newBuilder(URI.create(api + "/status")))); // DEBUG
+            });
+            asOneTable(engine, Files.createDirectory(volume.resolve("rocks")), 1, () -> restore(0, "data", "data"));
+
+            assertThat(engine.check(volume.resolve("rocks"))).isEqualTo(100);
+        } finally {
+            assertThat(run("umount", volume.toString())).isTrue();
+        }
+    }
+
+    private void asOneTable(Engine engine, Path data, int records, ThrowingCallable steps) throws Exception {
+        AtomicReference<Engine.Table> open = new AtomicReference<>();
+        try (DirectoryTables tables = DirectoryTables.oneTable(
+                                data, table -> open.get().close(), table -> open.set(engine.open(data)))
+                        .open();
+                OpsSidecar sidecar = start(tables)) {
+            api = "http://127.0.0.1:" + sidecar.address().getPort() + "/api/v1";
+            open.set(engine.open(data));
+            try {
+                open.get().write(0, records, () -> {});
+                assertThatCode(steps).doesNotThrowAnyException();
+            } finally {
+                open.get().close();
+            }
+        }
+    }
+
+    private static boolean run(String... command) throws Exception {
+        return new ProcessBuilder(command).start().waitFor() == 0;
+    }
+
     private OpsSidecar start(DirectoryTables tables) throws Exception {
-        location = "file://" + Files.createDirectory(directory.resolve("backups"));
+        location = "file://" + Files.createDirectories(directory.resolve("backups"));
         Backups backups = Backups.builder("node-1", "engine", "1.0", tables, tables, directory.resolve("ops"))
                 .root(location)
                 .open();
@@ -124,14 +172,17 @@ class EnginesTest {
                 .contains("\"status\":\"completed\",\"error\":null}],\"status\":\"completed\"");
     }
 
-    private void restoreAsCopy(int backup) throws Exception {
-        String answer = post("/restore", backup, ",\"restore_mode\":\"overwrite\",\"rename\":{\"live\":\"copy\"}");
+    private void restore(int backup, String table, String target) throws Exception {
+        String answer = post(
+                "/restore",
+                backup,
+                ",\"restore_mode\":\"overwrite\",\"rename\":{\"" + table + "\":\"" + target + "\"}");
         URI job = URI.create(api + "/jobs/" + answer.replaceAll("(?s).*\"job_id\":\"([^\"]+)\".*", "$1"));
         String ended = await().pollInterval(POLL)
                 .until(
                         () -> send(HttpRequest.newBuilder(job)),
                         text -> text.matches("(?s).*\"state\":\"(completed|failed)\".*"));
-        assertThat(ended).contains("\"name\":\"copy\",\"status\":\"completed\"");
+        assertThat(ended).contains("\"name\":\"" + target + "\",\"status\":\"completed\"");
     }
 
     private String post(String path, int backup, String more) throws Exception {

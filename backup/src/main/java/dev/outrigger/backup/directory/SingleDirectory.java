@@ -1,0 +1,247 @@
+package dev.outrigger.backup.directory;
+
+import static dev.outrigger.backup.internal.host.TableException.quoted;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.outrigger.backup.internal.host.RestoreObstacle;
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.file.internal.DurableFile;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A data directory that is one table. Its parent may belong to others, so that is never listed. Safe for use by many threads.
+ *
+ * <p>A restore renames the directory, so the files of the library are beside it. Where they cannot be, they are within it: backups then
+ * work, and restores are refused.
+ */
+final class SingleDirectory extends DataDirectory {
+
+    /** Not the name of the directory, which can differ on the node that restores it. */
+    private static final TableName TABLE = new TableName("data");
+
+    /** The entries of the directory that do not belong to the engine. */
+    static final Set<String> FOREIGN = Set.of(OWN, ReservedDirectories.LOST_AND_FOUND);
+
+    /** As in Linux. */
+    private static final int MAX_LINKS = 40;
+
+    private static final String USE_SUBDIRECTORY = "Stop the node, move the files of the engine into a new directory"
+            + " within the present one, and start the node with that directory. The backups stay valid";
+
+    private final Path directory;
+
+    /** What the directories of the library hold, by their paths, until they are known to be outside the table. */
+    private final Map<Path, String> reserved = new ConcurrentHashMap<>();
+
+    static SingleDirectory open(DirectoryTablesBuilder settings) throws IOException {
+        Path directory = resolve(settings.root);
+        Path parent = directory.getParent();
+        if (parent == null || (Files.exists(directory) && !Files.isDirectory(directory))) {
+            throw new IOException(
+                    "directory: " + settings.root + " (expected: a directory that has only the files of the engine)");
+        }
+        if (Files.isSymbolicLink(settings.root) && !Files.exists(parent)) {
+            throw new IOException("directory: " + settings.root + " is a link into " + parent
+                    + ", which is missing (expected: its volume is mounted, and that directory exists)");
+        }
+        try {
+            DurableFile.createDirectories(parent);
+            return new SingleDirectory(settings, directory, chooseOwn(settings, parent, directory));
+        } catch (FileSystemException e) {
+            throw new IOException(
+                    "directory: " + settings.root + " cannot be used: " + TableException.reasonOf(e) + " (expected: "
+                            + e.getFile() + " is a directory that the user of this process owns and may write to)",
+                    e);
+        }
+    }
+
+    private SingleDirectory(DirectoryTablesBuilder settings, Path directory, Path own) {
+        super(settings, own, own);
+        this.directory = directory;
+    }
+
+    /** Follows links, also one whose target is missing, as it is between the two renames of a restore. */
+    private static Path resolve(Path given) throws IOException {
+        Path path = ReservedDirectories.realPath(given);
+        for (int links = 0; Files.isSymbolicLink(path); links++) {
+            if (links == MAX_LINKS) {
+                throw new TableException("directory: is a loop of symbolic links (expected: a link to a directory)");
+            }
+            path = ReservedDirectories.realPath(path.resolveSibling(Files.readSymbolicLink(path)));
+        }
+        return path;
+    }
+
+    private static Path chooseOwn(DirectoryTablesBuilder settings, Path parent, Path directory) throws IOException {
+        Path beside = parent.resolve("." + directory.getFileName() + OWN);
+        Path within = directory.resolve(OWN);
+        boolean exists = Files.exists(beside, NOFOLLOW_LINKS); // It may have the table of an interrupted restore.
+        if (MountPoints.read(settings.process).isMountPoint(directory) || !(exists || RenameRules.mayChange(parent))) {
+            if (!Files.isWritable(directory)) {
+                throw new AccessDeniedException(directory.toString());
+            }
+            return within;
+        }
+        // In a parent such as /tmp, anybody could have created it.
+        if (exists
+                && (!Files.isDirectory(beside, NOFOLLOW_LINKS)
+                        || !Files.isWritable(beside)
+                        || renameRules(settings, beside).isKeptByStickyBit(beside))) {
+            throw new AccessDeniedException(beside.toString());
+        }
+        if (Files.isDirectory(within)) { // A process that has started with other permissions has its lock there.
+            DataDirectoryLock.requireFree(within, settings.root);
+        }
+        return beside;
+    }
+
+    private static RenameRules renameRules(DirectoryTablesBuilder settings, Path own) throws IOException {
+        return RenameRules.read(settings.process, own, USE_SUBDIRECTORY, USE_SUBDIRECTORY);
+    }
+
+    /** Does not follow the links of the path yet: the start must not wait for the volume of a backup root. */
+    @Override
+    public void reserve(String content, Path other) {
+        if (containsByName(other)) {
+            throw new IllegalArgumentException(
+                    "directory: " + settings.root + " holds " + content + " in " + other
+                            + ", which a restore would replace (expected: the state directory and the roots of backups outside it)");
+        }
+        reserved.put(other.toAbsolutePath(), content);
+    }
+
+    private boolean containsByName(Path other) {
+        Path path = other.toAbsolutePath().normalize();
+        return path.startsWith(directory) || path.startsWith(settings.root.normalize());
+    }
+
+    @Override
+    public Optional<TableName> tableAround(Path other) {
+        return containsByName(other) || ReservedDirectories.realPath(other).startsWith(directory)
+                ? Optional.of(TABLE)
+                : Optional.empty();
+    }
+
+    @Override
+    List<TableName> tables() throws IOException {
+        return exists(TABLE) ? List.of(TABLE) : List.of();
+    }
+
+    @Override
+    boolean hasTable(Predicate<TableName> counts) throws IOException {
+        return tables().stream().anyMatch(counts);
+    }
+
+    /** An empty directory is no table. Otherwise backups of a new disk would displace those with the data. */
+    @Override
+    boolean exists(TableName table) throws IOException {
+        if (!table.equals(TABLE)) {
+            return false;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.anyMatch(entry -> !FOREIGN.contains(String.valueOf(entry.getFileName())));
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (AccessDeniedException e) {
+            return true; // Its snapshot fails, and says why.
+        }
+    }
+
+    @Override
+    boolean hasData(TableName table) throws IOException {
+        Optional<RestoreObstacle> misplaced = findMisplaced();
+        if (misplaced.isPresent()) {
+            throw new TableException(misplaced.get().describe());
+        }
+        return exists(table);
+    }
+
+    /** The only table is never dropped. While its directory is gone, the engine stays closed, and the node unready. */
+    @Override
+    boolean isDeleted(TableName table) throws IOException {
+        if (Files.notExists(directory)) {
+            throw new NoSuchFileException(directory.toString());
+        }
+        return false;
+    }
+
+    @Override
+    Path directory(TableName table) throws TableException {
+        if (!table.equals(TABLE)) {
+            throw new TableException(describeOther(table));
+        }
+        return directory;
+    }
+
+    @Override
+    Path realDirectory(TableName table) {
+        return directory;
+    }
+
+    /** Other tables are refused and not skipped: in a backup that has them, {@code data} is only a part of the engine. */
+    @Override
+    public Optional<String> whyNotRestorable(TableName table) throws IOException {
+        return table.equals(TABLE)
+                ? obstacles().stream().findFirst().map(RestoreObstacle::describe)
+                : Optional.of(describeOther(table));
+    }
+
+    private static String describeOther(TableName table) {
+        return "table: " + quoted(table.value()) + " (expected: '" + TABLE + "', the only table of this node)."
+                + " If a table of the backup has all files of the engine, restore it under that name with rename."
+                + " To get the files elsewhere, use extract of the backup tool";
+    }
+
+    @Override
+    public List<RestoreObstacle> obstacles() throws IOException {
+        Optional<RestoreObstacle> ofSystem = renameRules(settings, own).check(TABLE, directory);
+        return findMisplaced().or(() -> ofSystem).or(this::findUseByProcess).stream()
+                .toList();
+    }
+
+    /** Finds what makes backups wrong too. */
+    private Optional<RestoreObstacle> findMisplaced() throws IOException {
+        String cause = "table: '" + TABLE + "' can be neither backed up nor replaced, since ";
+        if (!resolve(settings.root).equals(directory)) {
+            return Optional.of(new RestoreObstacle(
+                    cause + "its path leads to another directory than at the start", "Restart the node"));
+        }
+        reserved.keySet().removeIf(other -> tableAround(other).isEmpty());
+        return reserved.values().stream()
+                .sorted()
+                .findFirst()
+                .map(content -> new RestoreObstacle(
+                        cause + "it holds " + content,
+                        "Stop the node, and move the state directory and the roots of backups out of the table"));
+    }
+
+    private Optional<RestoreObstacle> findUseByProcess() {
+        if (own.startsWith(directory)) {
+            return Optional.of(RestoreObstacle.of(
+                    TABLE, "the node could not use its parent directory at the start", "Restart the node"));
+        }
+        // Relative paths would lead the engine to the old files, which the restore then deletes.
+        return ReservedDirectories.realPath(Path.of("").toAbsolutePath()).startsWith(directory)
+                ? Optional.of(RestoreObstacle.of(
+                        TABLE, "it holds the working directory of the process", "Start the node in another directory"))
+                : Optional.empty();
+    }
+
+    @Override
+    public List<String> warnings() throws IOException {
+        return exists(TABLE) ? List.of() : List.of("the directory of table " + TABLE + " is empty or missing");
+    }
+}

@@ -1,0 +1,295 @@
+package dev.outrigger.backup.directory;
+
+import static dev.outrigger.backup.internal.host.TableException.quoted;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.outrigger.backup.internal.host.RestoreObstacle;
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A data directory in which each directory is a table. Knows which ones are not, and what a backup leaves out. Safe for use by many threads. */
+final class Subdirectories extends DataDirectory {
+
+    /** So that the stand-in is a valid name, whatever its characters are. */
+    private static final int STAND_IN_CHARACTERS = 24;
+
+    private static final String ALLOW_WRITES = "Let the user of the process write to the data directory";
+
+    private final Path root;
+    private final Path realRoot;
+    private final ReservedDirectories reserved;
+
+    static Subdirectories open(DirectoryTablesBuilder settings) throws IOException {
+        DurableFile.createDirectories(settings.root);
+        return new Subdirectories(settings, settings.root.toRealPath());
+    }
+
+    private Subdirectories(DirectoryTablesBuilder settings, Path realRoot) {
+        super(settings, settings.root.resolve(OWN), realRoot.resolve(OWN));
+        this.root = settings.root;
+        this.realRoot = realRoot;
+        this.reserved = new ReservedDirectories(root, realRoot);
+    }
+
+    @Override
+    public void reserveFile(Path file) {
+        reserved.addFile(file);
+    }
+
+    @Override
+    public void reserve(String content, Path directory) throws IOException {
+        reserved.add(content, directory);
+        requireNotDeclared();
+    }
+
+    @Override
+    public Optional<TableName> tableAround(Path directory) throws IOException {
+        for (String name : reserved.entriesAround(directory)) {
+            if (!name.startsWith(".") && whyNoTable(name).isEmpty()) {
+                return nameOf(root.resolve(name));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void requireNotDeclared() throws IOException {
+        if (settings.tables.isPresent()) {
+            for (Map.Entry<String, String> entry : reserved.byName().entrySet()) {
+                // No host means lost+found by a test that accepts all but some names.
+                if (!entry.getKey().equals(ReservedDirectories.LOST_AND_FOUND)
+                        && settings.tables.get().test(entry.getKey())) {
+                    throw new IllegalArgumentException("tables: accepts " + quoted(entry.getKey()) + ", but "
+                            + entry.getValue() + " (expected: a test that is false for this name)");
+                }
+            }
+        }
+    }
+
+    /** Lists the tables. One whose name no table can have gets a stand-in, so that it fails by itself. So does a reserved one with data. */
+    @Override
+    List<TableName> tables() throws IOException {
+        List<TableName> tables = new ArrayList<>();
+        for (Path entry : FileTree.list(root)) {
+            if (whyLeftOut(entry).isEmpty()
+                    || dataLeftOut(String.valueOf(entry.getFileName())).isPresent()) {
+                tables.add(nameOf(entry).orElseGet(() -> standIn(entry)));
+            }
+        }
+        return tables;
+    }
+
+    @Override
+    boolean hasTable(Predicate<TableName> counts) throws IOException {
+        for (Path entry : FileTree.list(root)) {
+            if (nameOf(entry).map(counts::test).orElse(true)
+                    && whyLeftOut(entry).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Tells whether the directory of a table is gone. Fails if that of the library is gone too, as on a volume that is missing for now. */
+    @Override
+    boolean isDeleted(TableName table) throws IOException {
+        boolean isGone = Files.notExists(directory(table), NOFOLLOW_LINKS);
+        if (isGone && !Files.exists(own)) {
+            throw new NoSuchFileException(own.toString());
+        }
+        return isGone;
+    }
+
+    /** Returns a file of the host in a directory that would be a table if it did not hold the state or backups. */
+    private Optional<String> dataLeftOut(String name) throws IOException {
+        return name.startsWith(".")
+                        || settings.tables.filter(tables -> !tables.test(name)).isPresent()
+                ? Optional.empty()
+                : reserved.findOtherData(name, settings.excluded);
+    }
+
+    @Override
+    boolean hasData(TableName table) throws IOException {
+        if (exists(table)) {
+            return true;
+        }
+        requireNoStandIn(table);
+        requireNoDataLeftOut(table);
+        return false;
+    }
+
+    /** Fails if a directory that is no table has data that the host expects in its backups. */
+    private void requireNoDataLeftOut(TableName table) throws IOException {
+        Optional<String> file = dataLeftOut(table.value());
+        if (file.isPresent()) {
+            throw new TableException(
+                    "directory: " + quoted(table.value()) + " is left out since "
+                            + whyNoTable(table).orElseThrow() + ", but it has other data too, such as "
+                            + quoted(file.get())
+                            + " (expected: the state and the roots of backups outside the tables, or a name that the setting tables leaves out)");
+        }
+    }
+
+    private Optional<String> whyLeftOut(Path entry) throws IOException {
+        String name = String.valueOf(entry.getFileName());
+        Optional<String> reason = whyNoTable(name);
+        if (reason.isPresent()) {
+            return reason;
+        }
+        if (name.startsWith(".")) {
+            return Optional.of("no table has a dot at the start of its name");
+        }
+        // A link counts, so that its backup fails: it may lead to a table, perhaps on a volume that is missing now.
+        return Files.isDirectory(entry) || (Files.isSymbolicLink(entry) && !Files.exists(entry))
+                ? Optional.empty()
+                : Optional.of("only directories are tables; move a file into one to back it up");
+    }
+
+    @Override
+    public Optional<String> whyNoTable(TableName table) throws IOException {
+        return whyNoTable(table.value());
+    }
+
+    private Optional<String> whyNoTable(String name) throws IOException {
+        return Optional.ofNullable(reserved.byName().get(name))
+                .or(() -> settings.tables
+                        .filter(tables -> !tables.test(name))
+                        .map(tables -> "the setting tables leaves it out"));
+    }
+
+    private static Optional<TableName> nameOf(Path entry) {
+        try {
+            return Optional.ofNullable(entry.getFileName())
+                    .filter(FileNames::isExact)
+                    .map(name -> new TableName(name.toString()));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static TableName standIn(Path entry) {
+        String name = String.valueOf(entry.getFileName()).replaceAll("[^ -~]", "?");
+        return new TableName(name.substring(0, Math.min(STAND_IN_CHARACTERS, name.length())) + "~"
+                + Integer.toHexString(entry.getFileName().hashCode()));
+    }
+
+    /** Fails if a table that does not exist is the stand-in of a directory. */
+    private void requireNoStandIn(TableName table) throws IOException {
+        if (!table.value().contains("~")) {
+            return;
+        }
+        for (Path entry : FileTree.list(root)) {
+            if (nameOf(entry).isEmpty() && standIn(entry).equals(table)) {
+                throw new TableException("directory: " + quoted(String.valueOf(entry.getFileName()))
+                        + " cannot be the name of a table (expected: at most 96 bytes when percent-encoded, and "
+                        + FileNames.LOCALE_REMEDY + " the directory)");
+            }
+        }
+    }
+
+    @Override
+    boolean exists(TableName table) throws IOException {
+        return whyNoDirectory(table).isEmpty()
+                && whyNoTable(table).isEmpty()
+                && Files.exists(root.resolve(table.value()), NOFOLLOW_LINKS);
+    }
+
+    @Override
+    Path directory(TableName table) throws TableException {
+        Optional<String> reason = whyNoDirectory(table);
+        if (reason.isPresent()) {
+            throw new TableException(reason.get());
+        }
+        return root.resolve(table.value());
+    }
+
+    @Override
+    Path realDirectory(TableName table) {
+        return realRoot.resolve(table.value());
+    }
+
+    private Optional<String> whyNoDirectory(TableName table) {
+        String name = table.value();
+        try {
+            Path directory = root.resolve(name);
+            return !name.startsWith(".")
+                            && root.equals(directory.getParent())
+                            && name.equals(String.valueOf(directory.getFileName()))
+                    ? Optional.empty()
+                    : Optional.of("table: " + quoted(name)
+                            + " (expected: the name of a directory, without a dot at its start)");
+        } catch (InvalidPathException e) {
+            return Optional.of("table: " + quoted(name) + " (expected: " + FileNames.LOCALE_REMEDY + " the table)");
+        }
+    }
+
+    @Override
+    public Optional<String> whyNotRestorable(TableName table) throws IOException {
+        Optional<String> malformed = whyNoDirectory(table);
+        if (malformed.isPresent()) {
+            return malformed;
+        }
+        Optional<String> reason = whyNoTable(table).map(why -> "is no table: " + why);
+        if (reason.isEmpty() && Files.isRegularFile(directory(table), NOFOLLOW_LINKS)) {
+            reason = Optional.of("would replace a file that is no table");
+        }
+        return reason.isPresent()
+                ? reason.map(why -> "table: " + quoted(table.value()) + " " + why + " (expected: another name)")
+                : renameRules().check(table, realDirectory(table)).map(RestoreObstacle::describe);
+    }
+
+    @Override
+    public List<RestoreObstacle> obstacles() throws IOException {
+        RenameRules rules = renameRules();
+        List<RestoreObstacle> obstacles = new ArrayList<>();
+        for (Path entry : FileTree.list(realRoot)) {
+            Optional<TableName> table =
+                    nameOf(entry).filter(name -> whyNoDirectory(name).isEmpty());
+            Optional<RestoreObstacle> obstacle = table.isPresent() ? rules.check(table.get(), entry) : Optional.empty();
+            // In this order, since the second test calls the host and touches the volumes of the backups.
+            if (obstacle.isPresent() && whyLeftOut(entry).isEmpty()) {
+                obstacles.add(obstacle.get());
+            }
+        }
+        if (obstacles.isEmpty() && !RenameRules.mayChange(root) && Files.exists(root)) { // A new disk has no table yet.
+            obstacles.add(new RestoreObstacle("the process may not change the data directory", ALLOW_WRITES));
+        }
+        return obstacles;
+    }
+
+    private RenameRules renameRules() throws IOException {
+        return RenameRules.read(
+                settings.process,
+                realOwn,
+                "Use one volume for the whole data directory; until then, restore the table under another name",
+                ALLOW_WRITES);
+    }
+
+    @Override
+    public List<String> warnings() throws IOException {
+        Map<String, FileNames> byReason = new LinkedHashMap<>();
+        for (Path entry : FileTree.list(root)) {
+            String name = String.valueOf(entry.getFileName());
+            if (!name.equals(OWN)) {
+                whyLeftOut(entry)
+                        .ifPresent(reason -> byReason.computeIfAbsent(reason, first -> new FileNames())
+                                .add(name));
+            }
+        }
+        return byReason.entrySet().stream()
+                .map(entry -> "left out " + entry.getValue() + ": " + entry.getKey())
+                .toList();
+    }
+}
