@@ -51,12 +51,13 @@ final class BackupsValidation {
 
     private static void warnOfOneSeries(BackupPolicy policy, RetentionRule rule) {
         int length = policy.seriesLength().orElse(0);
-        if (rule.newerBackups() <= length) {
+        long reach = rule.reach(policy);
+        if (reach <= length) {
             LOG.warn(
-                    "The policy of {} keeps {} backups, and up to {} share their pieces, so one damaged piece can cost all of them."
+                    "The policy of {} may keep nothing older than its last {} backups, and up to {} share their pieces, so one damaged piece can cost all of them."
                             + " Keep more backups than a series has",
                     policy.location(),
-                    rule.newerBackups(),
+                    reach,
                     length);
         }
     }

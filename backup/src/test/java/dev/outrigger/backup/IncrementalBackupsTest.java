@@ -270,6 +270,19 @@ class IncrementalBackupsTest {
         }
     }
 
+    /** On the first of a month, the backups of two months follow each other. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void openWarnsUnlessThePeriodsReachBeyondASeries(int months) throws Exception {
+        try (LogCapture log = LogCapture.at(Level.WARN)) {
+            node.install(new TestSidecar(), builder -> builder.policy(POLICY.keepLast(1).backupAt("02:00").keepMonthly(months)));
+
+            assertThat(log.events())
+                    .filteredOn(event -> event.getFormattedMessage().contains("Keep more backups than a series has"))
+                    .hasSize(months == 2 ? 1 : 0);
+        }
+    }
+
     @Test
     void aPolicyTakesTwoToAHundredBackupsAndKeepsTheNumber() {
         assertThatIllegalArgumentException()

@@ -71,6 +71,9 @@ public final class TestLocation {
     /** Makes later backups incremental, if it is set. */
     public PieceSettings pieces = PieceSettings.NONE;
 
+    /** The time in the manifests of later backups, if it is set. */
+    public Optional<Instant> requestedAt = Optional.empty();
+
     public TestLocation(Path directory) throws IOException {
         this(directory, ManifestSigner.NONE);
     }
@@ -130,7 +133,7 @@ public final class TestLocation {
                 Location.parse(LOCATION),
                 Stream.of(names).map(TableName::new).toList(),
                 token,
-                START.plusSeconds(3_600L * backups++),
+                requestedAt.orElse(START.plusSeconds(3_600L * backups++)),
                 Optional.of(RULE));
         return new BackupAttempt(
                 writer,

@@ -44,6 +44,7 @@ final class Checks {
     private final SeriesChecks series;
     private final Findings findings;
     private final ContentChecks contents;
+    private final CalendarChecks calendar;
     private final List<RestoreJob> restores = new ArrayList<>();
 
     private long changes = -1;
@@ -85,6 +86,7 @@ final class Checks {
         this.findings = new Findings(damage, coverage);
         this.series = new SeriesChecks(damage, findings, coverage);
         this.contents = new ContentChecks(store, pieces);
+        this.calendar = new CalendarChecks(everCommitted.values(), committedAt, coverage);
     }
 
     /** Returns the hook of a process that begins now, which tells the checks what the process writes. */
@@ -117,6 +119,10 @@ final class Checks {
         return contents;
     }
 
+    CalendarChecks calendar() {
+        return calendar;
+    }
+
     Knowledge knowledge() {
         return findings.knowledge(pieces.markedSeries(), dropped.now(), changes);
     }
@@ -130,6 +136,11 @@ final class Checks {
 
     boolean exists(BackupId id) {
         return current.containsKey(id) && current.get(id).status().isBackup();
+    }
+
+    /** Returns the backups that existed once, and do not now. */
+    Set<BackupId> gone() {
+        return everCommitted.keySet().stream().filter(id -> !exists(id)).collect(Collectors.toSet());
     }
 
     boolean hasTombstone(BackupId id) {
@@ -380,7 +391,7 @@ final class Checks {
                 this);
     }
 
-    private static boolean isNewer(Manifest one, Manifest other) {
+    static boolean isNewer(Manifest one, Manifest other) {
         int order = Long.compare(
                 one.origin().orElseThrow().sequence(),
                 other.origin().orElseThrow().sequence());

@@ -6,13 +6,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How often histories have reached what the checks of increments need. Used by one thread at a time. */
+/** How often histories have reached what the checks of increments and calendars need. Used by one thread at a time. */
 final class Coverage {
 
     /** What is counted. */
     enum Event {
         HISTORIES_WITH_ENCRYPTION,
         HISTORIES_WITH_INCREMENTS,
+        HISTORIES_WITH_A_CALENDAR,
+        DELETIONS_BY_A_CALENDAR,
         INCREMENTAL_BACKUPS,
         BACKUPS_THAT_SHARE,
         WITH_AN_ID_USED_AGAIN,

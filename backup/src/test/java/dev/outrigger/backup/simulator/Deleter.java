@@ -1,5 +1,6 @@
 package dev.outrigger.backup.simulator;
 
+import java.util.Set;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
@@ -25,18 +26,19 @@ import java.util.function.Predicate;
  * @param writer whose rule deletes them; empty for an operator
  * @param known what was known when the process began; empty if it only completes deletions that others have decided
  * @param marked what was known when the process wrote the marker of each deletion
+ * @param gone the backups that were deleted before a rule began
  */
-record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<BackupId, Knowledge> marked) {
+record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<BackupId, Knowledge> marked, Set<BackupId> gone) {
 
     /** Completes deletions that others have decided. */
-    static final Deleter OF_OTHERS = new Deleter(Optional.empty(), Optional.empty(), Map.of());
+    static final Deleter OF_OTHERS = new Deleter(Optional.empty(), Optional.empty(), Map.of(), Set.of());
 
     static Deleter operator(Knowledge known) {
-        return new Deleter(Optional.empty(), Optional.of(known), new HashMap<>());
+        return new Deleter(Optional.empty(), Optional.of(known), new HashMap<>(), Set.of());
     }
 
-    static Deleter rule(SimulatedWriter writer, Knowledge known) {
-        return new Deleter(Optional.of(writer), Optional.of(known), new HashMap<>());
+    static Deleter rule(SimulatedWriter writer, Checks checks) {
+        return new Deleter(Optional.of(writer), Optional.of(checks.knowledge()), new HashMap<>(), checks.gone());
     }
 
     /** Returns the hook of a process, which records what is known at each marker. Damage may be found just before the first one. */
@@ -124,6 +126,9 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<
                 && checks.maxAge(deleted.id()).compareTo(rule.minAge().get()) < 0) {
             throw new Violation("a rule deletes a backup that is too young", deleted.id());
         }
+        rule.calendar().ifPresent(calendar -> checks.calendar().requireAllowed(calendar, deleted,
+                other -> !gone.contains(other.id()) && !mustKnow(then -> then.isDamaged(other), other, deleted, checks),
+                table -> !wasDropped(deleted, table, checks)));
     }
 
     private void requireCopies(Manifest deleted, TableName table, List<Manifest> backups, String which, Checks checks) {

@@ -2,6 +2,7 @@ package dev.outrigger.backup.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.Instant;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -138,8 +139,23 @@ final class Disturbances {
         return choices.oneIn(3) ? List.of(node) : simulation.members(node.writer);
     }
 
+    /** Sets the clock of a node or of the store to 1970, or turns it by hours, days or decades. */
+    void setWrongClock(SimulatedNode node) {
+        SimulatedClock clock = choices.oneIn(2) ? storeClock : node.clock;
+        switch (choices.next(4)) {
+            case 0 -> turn(clock, Duration.ofHours(choices.next(96) - 48L));
+            case 1 -> turn(clock, Duration.between(clock.instant(), Instant.EPOCH));
+            case 2 -> turn(clock, Duration.ofDays(365L * 30));
+            default -> turn(clock);
+        }
+    }
+
     private void turn(SimulatedClock clock) {
-        clock.turn(Duration.ofDays(choices.next(800) - 400L));
+        turn(clock, Duration.ofDays(choices.next(800) - 400L));
+    }
+
+    private void turn(SimulatedClock clock, Duration by) {
+        clock.turn(by);
         simulation.occur(Fault.CLOCK_JUMP, clock == storeClock ? "store " + clock : clock);
     }
 

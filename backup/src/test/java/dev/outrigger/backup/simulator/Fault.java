@@ -59,7 +59,7 @@ enum Fault {
     CHANGED_KEYS,
     /** A node or a member restarts without its recipients, by mistake. */
     LOST_RECIPIENTS,
-    /** The clock of a node, or of the store, jumps by up to a year in either direction. */
+    /** The clock of a node, or of the store, jumps in either direction. */
     CLOCK_JUMP;
 
     /** How often each kind has occurred. Used by one thread at a time. */

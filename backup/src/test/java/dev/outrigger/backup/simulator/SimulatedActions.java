@@ -244,7 +244,7 @@ final class SimulatedActions {
     /** Deletes what the rule of the node does not keep, and collects garbage. */
     void collect(SimulatedNode node) {
         BackupContext context = node.newProcess();
-        simulation.start(node, "collect garbage", Deleter.rule(node.writer, checks.knowledge()), repository -> {
+        simulation.start(node, "collect garbage", Deleter.rule(node.writer, checks), repository -> {
             new BackupExpiration(context, repository, logging()).run(Optional.of(node.writer.rule()));
             collect(node, context, repository, Optional.empty());
         });

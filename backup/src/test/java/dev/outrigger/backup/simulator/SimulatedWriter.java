@@ -1,5 +1,9 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.retention.CalendarRule;
+import dev.outrigger.backup.spi.KeptPeriods;
+import java.time.ZoneId;
+import java.util.List;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.retention.RetentionRule;
@@ -17,6 +21,8 @@ import java.util.Optional;
  */
 record SimulatedWriter(WriterName name, SimulatedTables tables, RetentionRule rule, boolean isCluster) {
 
+    private static final List<String> ZONES = List.of("UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe");
+
     /** Returns a writer with some rule, and one or two tables. */
     static SimulatedWriter choose(Choices choices, String name, boolean isCluster, boolean usesKeys) {
         Optional<Duration> minAge =
@@ -31,5 +37,19 @@ record SimulatedWriter(WriterName name, SimulatedTables tables, RetentionRule ru
             }
         }
         return new SimulatedWriter(new WriterName(name), tables, rule, isCluster);
+    }
+
+    /** Returns the writer with a rule that also keeps some periods, and often nothing else. */
+    SimulatedWriter withCalendar(Choices choices) {
+        int[] counts = new int[4];
+        for (int i = choices.next(3); i >= 0; i--) {
+            counts[choices.next(counts.length)] = 1 + choices.next(4);
+        }
+        Optional<CalendarRule> calendar = Optional.of(new CalendarRule(
+                new KeptPeriods(counts[0], counts[1], counts[2], counts[3]), ZoneId.of(choices.pick(ZONES))));
+        RetentionRule extended = choices.oneIn(3)
+                ? new RetentionRule(rule.name(), rule.newerBackups(), rule.minAge(), calendar)
+                : new RetentionRule(rule.name(), 1, Optional.empty(), calendar);
+        return new SimulatedWriter(name, tables, extended, isCluster);
     }
 }

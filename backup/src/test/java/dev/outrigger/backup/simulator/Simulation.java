@@ -29,6 +29,9 @@ final class Simulation {
     private static final int MAX_OPERATIONS = 25;
     private static final int MAX_PAUSE = 40;
 
+    /** With a calendar, some backups share a day, and others not even a year. */
+    private static final List<Integer> HOURS_OF_A_STEP = List.of(0, 0, 0, 0, 0, 1, 5, 13, 24, 100, 500, 3_000);
+
     private static final List<Fault> OPERATION_FAULTS = List.of(
             Fault.KILLED_PROCESS,
             Fault.KILLED_WRITER,
@@ -46,6 +49,7 @@ final class Simulation {
     private final MemoryStore place = new MemoryStore();
     private final SimulatedKeys keys;
     private final boolean hasIncrements;
+    private final boolean hasCalendar;
     private final Disturbances disturbances;
     private final Overtaking overtaking;
     private final LostRecipients lostRecipients;
@@ -75,6 +79,7 @@ final class Simulation {
         this.names = new Random(seed);
         this.keys = new SimulatedKeys(choices, seed % 2 == 1);
         this.hasIncrements = seed / 2 % 2 == 1;
+        this.hasCalendar = seed / 4 % 2 == 1;
         this.checks = new Checks(place, keys, coverage);
         this.actions = new SimulatedActions(choices, place, checks, this);
         this.disturbances = new Disturbances(choices, this, place, checks, storeClock, storeFaults);
@@ -92,7 +97,8 @@ final class Simulation {
     private void addNodes(String writer) {
         int members = 1 + choices.next(2);
         boolean isCluster = members > 1 && choices.oneIn(hasIncrements ? 2 : 3);
-        SimulatedWriter user = SimulatedWriter.choose(choices, writer, isCluster, keys.areUsed());
+        SimulatedWriter plain = SimulatedWriter.choose(choices, writer, isCluster, keys.areUsed());
+        SimulatedWriter user = hasCalendar ? plain.withCalendar(choices) : plain;
         checks.contents().addWriter(user);
         Increments increments = hasIncrements ? Increments.choose(choices) : Increments.NEVER;
         List<KeyPair> recipients = keys.firstRecipients();
@@ -150,6 +156,9 @@ final class Simulation {
 
     /** Plays the history. */
     void run() throws IOException {
+        if (hasCalendar) {
+            fillCalendar();
+        }
         if (hasIncrements) { // Later backups have something to share.
             actions.backUpForRule(nodes.get(0));
             runAtOnce(0);
@@ -157,7 +166,7 @@ final class Simulation {
         actions.backUp(nodes.get(0)); // Both writers take part in each history.
         actions.backUp(nodes.get(nodes.size() - 1));
         while (choices.beginStep(choices.steps().size() <= MIN_STEPS || faults.total() < MIN_FAULTS)) {
-            time.advance(Duration.ofMinutes(10));
+            passTime();
             disturbances.beforeTurn(nodes);
             if (running.isEmpty() || (running.size() < MAX_PROCESSES && choices.oneIn(2))) {
                 actions.begin(choices.pick(nodes));
@@ -171,7 +180,29 @@ final class Simulation {
         new FinalCleanup(this, actions, place, checks).run(nodes);
         coverage.add(Coverage.Event.HISTORIES_WITH_ENCRYPTION, keys.areUsed() ? 1 : 0);
         coverage.add(Coverage.Event.HISTORIES_WITH_INCREMENTS, hasIncrements ? 1 : 0);
+        coverage.add(Coverage.Event.HISTORIES_WITH_A_CALENDAR, hasCalendar ? 1 : 0);
         coverage.add(Coverage.Event.REMOVED_PIECES, checks.pieces().removedCount());
+    }
+
+    /** Makes a clock wrong, and gives a rule backups to choose from. The steps alone commit too few. */
+    private void fillCalendar() throws IOException {
+        SimulatedNode node = nodes.get(0);
+        disturbances.setWrongClock(node);
+        for (int i = choices.next(5); i > 0; i--) {
+            actions.backUpForRule(node);
+            runAtOnce(0);
+            passTime();
+        }
+    }
+
+    private void passTime() {
+        time.advance(Duration.ofMinutes(10));
+        if (hasCalendar) {
+            time.advance(Duration.ofHours(choices.pick(HOURS_OF_A_STEP)));
+            if (choices.oneIn(10)) {
+                disturbances.setWrongClock(choices.pick(nodes));
+            }
+        }
     }
 
     void occur(Fault fault, Object details) {

@@ -88,6 +88,10 @@ final class CatalogScan implements BackupRepository.Visitor {
             return false;
         }
 
+        default boolean dependsOnStoredTime(Manifest manifest) {
+            return false;
+        }
+
         default void add(Found found) {}
     }
 
@@ -253,9 +257,11 @@ final class CatalogScan implements BackupRepository.Visitor {
     private Optional<Found> read(Listed listed) throws IOException {
         Optional<Manifest> manifest;
         Optional<Instant> lockedUntil;
+        Optional<Instant> storedAt;
         try {
             manifest = repository.manifests().read(listed.id());
             lockedUntil = manifest.isPresent() ? repository.lockedUntil(manifest.get()) : Optional.empty();
+            storedAt = manifest.filter(retention::dependsOnStoredTime).isPresent() ? repository.modifiedAt(new ManifestName(listed.id())) : Optional.empty();
         } catch (BadManifestException e) {
             // Perhaps another version was read. The listed one can return, if somebody repairs the manifest from a
             // copy.
@@ -277,7 +283,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         boolean isBackup = manifest.get().status().isBackup();
         cache.putTimestamp(listed.key(), isBackup ? manifest.get().timestamp() : CatalogCache.TOMBSTONE);
         return isBackup
-                ? Optional.of(found(listed, content(listed, BackupEntry.of(manifest.get(), location, lockedUntil))))
+                ? Optional.of(found(listed, content(listed, BackupEntry.of(manifest.get(), location, lockedUntil)).withStoredAt(storedAt)))
                 : Optional.empty();
     }
 

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.catalog;
 
+import dev.outrigger.backup.internal.retention.BackupTimes;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.catalog.CatalogScan.Found;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
@@ -84,6 +86,17 @@ final class ListedRetention implements CatalogScan.Observer {
         return rule.isPresent() && isOwn(entry);
     }
 
+    /** Tells whether it matters when the store received a manifest, which costs a request. Any thread may call this. */
+    @Override
+    public boolean dependsOnStoredTime(Manifest manifest) {
+        return rule.flatMap(RetentionRule::calendar).isPresent()
+                && manifest.status().isBackup()
+                && manifest.origin()
+                        .filter(origin -> origin.writer().equals(context.writer()))
+                        .flatMap(BackupOrigin::rule)
+                        .equals(rule.map(RetentionRule::name));
+    }
+
     private boolean isOwn(BackupEntry entry) {
         return entry.origin().map(BackupOrigin::writer).equals(Optional.of(context.writer()));
     }
@@ -151,7 +164,7 @@ final class ListedRetention implements CatalogScan.Observer {
                         backup.entry().series(),
                         backup.entry().sizeBytes().orElse(0),
                         unpacked.computeIfAbsent(backup.tables(), packed -> unpack(packed, shown)),
-                        backup.damagedTables().map(packed -> Set.copyOf(unpack(packed, shown))))));
+                        backup.damagedTables().map(packed -> Set.copyOf(unpack(packed, shown))), backup.entry().status() == EntryStatus.PARTIAL, new BackupTimes(backup.entry().timestamp().orElseThrow(), backup.storedAt()))));
         List<IndexEntry> entries =
                 index.orElseGet(() -> own.stream().map(this::indexEntry).toList());
         return new WriterBackups(context, repository, context.writer()).describe(rule, entries, results, summaries);

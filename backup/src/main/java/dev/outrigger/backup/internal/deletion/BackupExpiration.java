@@ -68,7 +68,7 @@ public final class BackupExpiration {
         WriterBackups writerBackups = new WriterBackups(context, repository, context.writer());
         List<WriterBackup> backups;
         try {
-            backups = writerBackups.read();
+            backups = writerBackups.readFor(rule);
         } catch (BadManifestException e) {
             reportSkipped(e);
             return List.of();

@@ -17,9 +17,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides which backups of a writer a rule may delete. Two things are necessary:
+ * Decides which backups of a writer a rule may delete. Three things are necessary:
  * <ul>
  * <li>The backup was made for the rule, and enough newer good ones were.
+ * <li>The {@linkplain CalendarRule calendar} of the rule does not keep it.
  * <li>It has the last copy of no table. Of each table two copies stay: the newest that is not known to be damaged, and the newest that a
  *     verification found undamaged. All backups of the writer count here. A table that later backups do not have is taken for lost, until
  *     somebody {@linkplain DroppedTables declares} that it was dropped. If all copies of a table are damaged, all of them stay.
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
  *
  * <p>The backups of a {@linkplain HoldName hold} count by themselves too, and the newest good one of them stays.
  *
- * <p>Order comes from sequence numbers. No clock matters here. Stateless.
+ * <p>Order comes from sequence numbers. Dates matter only to the calendar. Stateless.
  */
 public final class Retention {
 
@@ -52,6 +53,7 @@ public final class Retention {
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
         Map<BackupId, String> lastCopies = copies(newestFirst);
         Map<BackupId, String> held = held(newestFirst);
+        Map<BackupId, String> periods = rule.map(known -> periods(known, newestFirst)).orElse(Map.of());
         Map<BackupId, RetentionDecision> decisions = new LinkedHashMap<>();
         Set<TableName> newerTables = new HashSet<>();
         long newerGood = 0;
@@ -70,7 +72,7 @@ public final class Retention {
                             ? new Keep(held.get(backup.id())
                                     + ". It stays until the tables of these older backups are restored from them and backed up again, or until "
                                     + dismissRequest)
-                            : decide(own.get(), newerGood, lastCopy));
+                            : decide(own.get(), newerGood, Optional.ofNullable(periods.get(backup.id())), lastCopy));
             newerGood += backup.isDamaged() ? 0 : 1;
         }
         return decisions;
@@ -116,7 +118,19 @@ public final class Retention {
         return rule.map(name -> "this node has no rule " + name).orElse("no rule applies to it");
     }
 
-    private static RetentionDecision decide(RetentionRule rule, long newerGood, Optional<String> lastCopy) {
+    private static Map<BackupId, String> periods(RetentionRule rule, List<WriterBackup> newestFirst) {
+        List<WriterBackup> own = newestFirst.stream()
+                .filter(backup -> backup.rule().equals(Optional.of(rule.name())))
+                .toList();
+        return rule.calendar().map(calendar -> calendar.kept(own)).orElse(Map.of());
+    }
+
+    private static RetentionDecision decide(RetentionRule rule, long newerGood, Optional<String> periods, Optional<String> lastCopy) {
+        if (periods.isPresent()) {
+            // A period can last for years, and must not hide that newer backups lack a table.
+            return new Keep(periods.get()
+                    + lastCopy.filter(any -> newerGood >= rule.newerBackups()).map(reason -> "; " + reason).orElse(""));
+        }
         if (newerGood < rule.newerBackups()) {
             return new Keep("newer good backups of rule " + rule.name() + ": " + newerGood + " (expected: >= "
                     + rule.newerBackups() + ")");

@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.retention;
 
+import dev.outrigger.backup.internal.calendar.CronExpression;
+import dev.outrigger.backup.internal.calendar.MostRuns;
+import dev.outrigger.backup.internal.calendar.Schedule;
+import java.time.Instant;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.spi.BackupPolicy;
 import java.time.Duration;
@@ -11,8 +15,9 @@ import java.util.Optional;
  * @param name of the rule
  * @param newerBackups how many newer good backups of the same rule must exist; 1 or more
  * @param minAge how old the backup must be by the clock of the store; empty if the age does not matter
+ * @param calendar keeps further backups; empty if the rule keeps no periods
  */
-public record RetentionRule(RuleName name, long newerBackups, Optional<Duration> minAge) {
+public record RetentionRule(RuleName name, long newerBackups, Optional<Duration> minAge, Optional<CalendarRule> calendar) {
 
     /** @throws IllegalArgumentException if the number is below 1 */
     public RetentionRule {
@@ -21,30 +26,46 @@ public record RetentionRule(RuleName name, long newerBackups, Optional<Duration>
         }
     }
 
+    /** Creates a rule without a calendar. */
+    public RetentionRule(RuleName name, long newerBackups, Optional<Duration> minAge) {
+        this(name, newerBackups, minAge, Optional.empty());
+    }
+
     /**
-     * Returns the rule of a policy; empty if it keeps everything. A clock alone never decides: as many newer backups must exist as the
+     * Returns the rule of a policy; empty if it keeps everything. Age alone never decides: as many newer backups must exist as the
      * schedule makes in the time for which backups are kept.
      *
-     * @throws IllegalArgumentException if the name is malformed, or the policy keeps backups for a time, but names neither an interval nor a number
+     * @throws IllegalArgumentException if the name is malformed, or the policy keeps backups for a time, but names neither a schedule nor a number
      */
     static Optional<RetentionRule> of(BackupPolicy policy) {
         RuleName name = new RuleName(policy.rule());
-        if (policy.keepLast().isEmpty() && policy.keepFor().isEmpty()) {
+        Optional<CalendarRule> calendar = CalendarRule.of(policy);
+        if (policy.keepLast().isEmpty() && policy.keepFor().isEmpty() && calendar.isEmpty()) {
             return Optional.empty();
         }
-        if (policy.keepLast().isEmpty() && policy.backupInterval().isEmpty()) {
+        Optional<Long> planned = policy.keepFor().flatMap(duration -> plannedRuns(policy, duration));
+        if (policy.keepFor().isPresent() && planned.isEmpty() && policy.keepLast().isEmpty()) {
             throw new IllegalArgumentException("keep for: " + policy.keepFor().get()
-                    + " (expected: beside it backupEvery or keepLast, since no clock alone deletes a backup)");
+                    + " (expected: beside it backupAt, backupEvery or keepLast, since no clock alone deletes a backup)");
         }
-        long scheduled = policy.keepFor().isPresent() && policy.backupInterval().isPresent()
-                ? divideRoundingUp(
-                        policy.keepFor().get(), policy.backupInterval().get())
-                : 1;
-        return Optional.of(new RetentionRule(name, Math.max(policy.keepLast().orElse(1), scheduled), policy.keepFor()));
+        long newer = Math.max(policy.keepLast().orElse(1), planned.orElse(1L));
+        return Optional.of(new RetentionRule(name, newer, policy.keepFor(), calendar));
     }
 
-    private static long divideRoundingUp(Duration dividend, Duration divisor) {
-        long whole = dividend.dividedBy(divisor);
-        return divisor.multipliedBy(whole).equals(dividend) ? whole : whole + 1;
+    /** Estimates how many backups a policy makes from the oldest that this rule keeps to the newest, both included. */
+    public long reach(BackupPolicy policy) {
+        return Math.max(newerBackups, calendar.map(rule -> rule.reach(schedule(policy))).orElse(0L));
+    }
+
+    /** Does not count back from now: a wrong clock could point into a gap of the schedule, where nothing is planned. */
+    private static Optional<Long> plannedRuns(BackupPolicy policy, Duration duration) {
+        return policy.times()
+                .backups()
+                .map(times -> MostRuns.in(duration, CronExpression.parse(times)))
+                .or(() -> schedule(policy).map(interval -> interval.runsIn(duration, Instant.EPOCH)));
+    }
+
+    private static Optional<Schedule> schedule(BackupPolicy policy) {
+        return Schedule.of(policy.backupInterval(), policy.times().backups(), policy.times().zone());
     }
 }

@@ -23,6 +23,8 @@ import java.util.Set;
  * @param hold the sequence number of the first {@linkplain HoldName hold} that includes the backup
  * @param suspect whether its series has damage, and no verification has passed it. It may have the damaged piece, and no result that says so
  * @param passed whether a verification has passed it, whatever was found later
+ * @param partial whether some of the requested tables have failed
+ * @param times when it was made
  */
 public record WriterBackup(
         BackupId id,
@@ -34,7 +36,7 @@ public record WriterBackup(
         Optional<Set<TableName>> damagedTables,
         Optional<Long> hold,
         boolean suspect,
-        boolean passed) {
+        boolean passed, boolean partial, BackupTimes times) {
 
     public static final Comparator<WriterBackup> NEWEST_FIRST = Comparator.comparingLong(WriterBackup::sequence)
             .thenComparing(WriterBackup::id)
@@ -45,12 +47,12 @@ public record WriterBackup(
         List<TableName> others =
                 tables.stream().filter(table -> !dropped.contains(table)).toList();
         return new WriterBackup(
-                id, sequence, rule, sizeBytes, others, verification, damagedTables, hold, suspect, passed);
+                id, sequence, rule, sizeBytes, others, verification, damagedTables, hold, suspect, passed, partial, times);
     }
 
     WriterBackup withHold(Optional<Long> first) {
         return new WriterBackup(
-                id, sequence, rule, sizeBytes, tables, verification, damagedTables, first, suspect, passed);
+                id, sequence, rule, sizeBytes, tables, verification, damagedTables, first, suspect, passed, partial, times);
     }
 
     /** Tells whether retention must not count on the backup. */

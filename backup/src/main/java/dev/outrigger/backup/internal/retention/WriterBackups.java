@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.retention;
 
+import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.store.StoreException;
+import java.time.Instant;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
@@ -88,7 +92,7 @@ public final class WriterBackups {
             Optional<SeriesId> series,
             long sizeBytes,
             List<TableName> tables,
-            Optional<Set<TableName>> damagedTables) {}
+            Optional<Set<TableName>> damagedTables, boolean partial, BackupTimes times) {}
 
     /**
      * Reads all backups, without the copies of tables that were dropped on purpose.
@@ -98,6 +102,12 @@ public final class WriterBackups {
      * @throws IOException if the store fails
      */
     public List<WriterBackup> read() throws IOException, BadManifestException {
+        return readFor(Optional.empty());
+    }
+
+    /** Reads all backups with what a rule needs to decide. A calendar costs one more request for each backup. */
+    public List<WriterBackup> readFor(Optional<RetentionRule> rule) throws IOException, BadManifestException {
+        boolean hasCalendar = rule.flatMap(RetentionRule::calendar).isPresent();
         // Before the index, which then has every backup that a declaration names, while it exists.
         dropped = Optional.of(DroppedTables.read(context, repository, writer, any -> true));
         List<IndexEntry> entries = index.entries(writer);
@@ -109,7 +119,9 @@ public final class WriterBackups {
         for (IndexEntry entry : entries) {
             work.add(() -> {
                 try {
-                    return backup(entry, readSummary(entry.id()));
+                    // Before the manifest: afterwards, the time could be that of a tombstone which has replaced it.
+                    Optional<Instant> stored = hasCalendar ? storedAt(entry.id()) : Optional.empty();
+                    return backup(entry, readSummary(entry.id(), stored));
                 } catch (BadManifestException e) {
                     malformed.add(e);
                     return Optional.empty();
@@ -192,7 +204,7 @@ public final class WriterBackups {
         for (int i = entries.size() - 1; i >= 0; i--) {
             BackupId id = entries.get(i).id();
             try {
-                if (readSummary(id).filter(isFor(entries.get(i))).isPresent()
+                if (readSummary(id, Optional.empty()).filter(isFor(entries.get(i))).isPresent()
                         && verifications.of(id).stream().noneMatch(name -> name.outcome() == Outcome.DAMAGED)) {
                     return Optional.of(id);
                 }
@@ -218,15 +230,29 @@ public final class WriterBackups {
                 .toList();
     }
 
-    /** Returns empty for a tombstone. */
-    private Optional<Summary> readSummary(BackupId id) throws IOException, BadManifestException {
-        Optional<Manifest> backup;
+    private Optional<Instant> storedAt(BackupId id) throws IOException, BadManifestException {
         try {
-            backup =
+            return repository.modifiedAt(new ManifestName(id));
+        } catch (StoreException e) {
+            if (e.mayConcernOneObject()) {
+                readManifest(id); // Names the backup, if the store refuses its manifest too.
+            }
+            throw e;
+        }
+    }
+
+    /** Returns empty for a tombstone. */
+    private Optional<Manifest> readManifest(BackupId id) throws IOException, BadManifestException {
+        try {
+            return
                     manifests.readOrMalformed(id).filter(found -> found.status().isBackup());
         } catch (BadManifestException e) {
             throw new BadManifestException("backup " + id + ": " + e.getMessage());
         }
+    }
+
+    private Optional<Summary> readSummary(BackupId id, Optional<Instant> stored) throws IOException, BadManifestException {
+        Optional<Manifest> backup = readManifest(id);
         if (backup.isEmpty()) {
             return Optional.empty();
         }
@@ -238,7 +264,7 @@ public final class WriterBackups {
                 backup.get().series(),
                 backup.get().fileBytes(),
                 tables,
-                verifications.damagedTables(tables, results.getOrDefault(id, List.of()))));
+                verifications.damagedTables(tables, results.getOrDefault(id, List.of())), backup.get().status() == ManifestStatus.PARTIAL, new BackupTimes(backup.get().timestamp(), stored)));
     }
 
     /** Accepts the backup for which an entry was written. */
@@ -270,7 +296,7 @@ public final class WriterBackups {
                 suspect ? Optional.empty() : summary.damagedTables(),
                 Optional.empty(),
                 suspect,
-                passed));
+                passed, summary.partial(), summary.times()));
     }
 
     private boolean isDamaged(SeriesId series, BackupId unverified) throws IOException {

@@ -25,7 +25,7 @@ class CatalogCacheTest {
     }
 
     private void put(int number, String tables) {
-        CachedBackup backup = new CachedBackup(ENTRY, tables, Optional.of(""));
+        CachedBackup backup = new CachedBackup(ENTRY, tables, Optional.of(""), Optional.empty());
         assertThat(cache.put(key(number), backup)).isEqualTo(backup);
     }
 

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.time.Instant;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
@@ -70,7 +71,7 @@ class RetentionTest {
                             .boxed()
                             .findFirst(),
                     false,
-                    word.contains("+")));
+                    word.contains("+"), false, new BackupTimes(Instant.EPOCH, Optional.empty())));
         }
         return backups;
     }
@@ -240,7 +241,7 @@ class RetentionTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RetentionRule.of(manual))
                 .withMessage(
-                        "keep for: PT168H (expected: beside it backupEvery or keepLast, since no clock alone deletes"
+                        "keep for: PT168H (expected: beside it backupAt, backupEvery or keepLast, since no clock alone deletes"
                                 + " a backup)");
     }
 }
