@@ -141,7 +141,7 @@ class BackupsBuilderTest {
         assertRejected(() -> policy.keepLast(0), "keep last: 0 (expected: >= 1)");
         assertRejected(
                 () -> builder().policy(policy.keepFor(HOUR)),
-                "keep for: PT1H (expected: beside it backupEvery or keepLast");
+                "keep for: PT1H (expected: beside it backupAt, backupEvery or keepLast");
         assertRejected(() -> builder().policy(policy.rule("a b")), "rule: 'a b' (expected: ");
         assertThatNullPointerException()
                 .isThrownBy(() -> policy.verifyEvery(null))

@@ -275,7 +275,10 @@ class IncrementalBackupsTest {
     @ValueSource(ints = {2, 3})
     void openWarnsUnlessThePeriodsReachBeyondASeries(int months) throws Exception {
         try (LogCapture log = LogCapture.at(Level.WARN)) {
-            node.install(new TestSidecar(), builder -> builder.policy(POLICY.keepLast(1).backupAt("02:00").keepMonthly(months)));
+            node.install(
+                    new TestSidecar(),
+                    builder ->
+                            builder.policy(POLICY.keepLast(1).backupAt("02:00").keepMonthly(months)));
 
             assertThat(log.events())
                     .filteredOn(event -> event.getFormattedMessage().contains("Keep more backups than a series has"))

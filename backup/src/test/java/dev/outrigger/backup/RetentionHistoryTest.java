@@ -109,6 +109,22 @@ class RetentionHistoryTest {
         assertThat(ids()).containsExactly("full-2", "full-3", "users-1", "users-2");
     }
 
+    /** All files have the same date, as after a copy of the directory. */
+    @Test
+    void monthsKeepTheirBackupsByTheTimesInTheManifests() throws Exception {
+        TestNode node = start("n1", policy -> policy.keepMonthly(2));
+        Instant copied = Instant.parse("2001-06-15T00:00:00Z");
+        for (String day : List.of("2030-09-30", "2030-10-31", "2030-11-29", "2030-11-30", "2030-12-01")) {
+            node.clock.jump(Duration.between(node.clock.instant(), Instant.parse(day + "T02:00:00Z")));
+            backUp(node, day, DEFAULT_RULE);
+            Files.setLastModifiedTime(backups.resolve(TestLocation.manifestName(day)), FileTime.from(copied));
+        }
+        collectGarbage(node);
+        assertThat(json(node.get("/backups?location=" + location)).objects("backups"))
+                .extracting(backup -> backup.string("backup_id") + " " + backup.string("retention"))
+                .containsExactly("2030-12-01 stays: monthly: 2030-12", "2030-11-30 stays: monthly: 2030-11");
+    }
+
     @Test
     void aTableThatFailsFromSomeDayOnKeepsItsLastCopy() throws Exception {
         TestNode node = start("n1", policy -> policy.keepLast(1));

@@ -33,7 +33,8 @@ record CalendarChecks(Collection<Manifest> everCommitted, Map<BackupId, Instant>
      * @param mayCount accepts the backups that the process may have taken for good ones
      * @param isNeeded accepts the tables of the deleted backup that were not dropped on purpose
      */
-    void requireAllowed(CalendarRule rule, Manifest deleted, Predicate<Manifest> mayCount, Predicate<TableName> isNeeded) {
+    void requireAllowed(
+            CalendarRule rule, Manifest deleted, Predicate<Manifest> mayCount, Predicate<TableName> isNeeded) {
         BackupOrigin origin = deleted.origin().orElseThrow();
         List<Manifest> good = everCommitted.stream()
                 .filter(other -> !other.id().equals(deleted.id()))
@@ -49,22 +50,37 @@ record CalendarChecks(Collection<Manifest> everCommitted, Map<BackupId, Instant>
                 new Unit(rule.periods().monthly(), TemporalAdjusters.firstDayOfMonth()),
                 new Unit(rule.periods().yearly(), TemporalAdjusters.firstDayOfYear()))) {
             for (Function<Manifest, Instant> clock : clocks) {
-                require(deleted, needed, good, unit.places(),
-                        clock.andThen(time -> time.atZone(rule.zone()).toLocalDate().with(unit.firstDay())));
+                require(
+                        deleted,
+                        needed,
+                        good,
+                        unit.places(),
+                        clock.andThen(
+                                time -> time.atZone(rule.zone()).toLocalDate().with(unit.firstDay())));
             }
         }
         coverage.add(Coverage.Event.DELETIONS_BY_A_CALENDAR, 1);
     }
 
     private static void require(
-            Manifest deleted, List<TableName> needed, List<Manifest> good, int places, Function<Manifest, LocalDate> period) {
+            Manifest deleted,
+            List<TableName> needed,
+            List<Manifest> good,
+            int places,
+            Function<Manifest, LocalDate> period) {
         LocalDate own = period.apply(deleted);
-        List<Manifest> newer = good.stream().filter(other -> Checks.isNewer(other, deleted)).toList();
-        long otherPeriods = newer.stream().map(period).filter(day -> !day.equals(own)).distinct().count();
+        List<Manifest> newer =
+                good.stream().filter(other -> Checks.isNewer(other, deleted)).toList();
+        long otherPeriods = newer.stream()
+                .map(period)
+                .filter(day -> !day.equals(own))
+                .distinct()
+                .count();
         if (newer.size() == good.size() && otherPeriods + 1 < places) {
             throw new Violation("a rule deletes the oldest backup while a place is free", deleted.id());
         }
-        List<Manifest> beside = good.stream().filter(other -> period.apply(other).equals(own)).toList();
+        List<Manifest> beside =
+                good.stream().filter(other -> period.apply(other).equals(own)).toList();
         if (otherPeriods < places && !isReplaced(deleted, needed, beside)) {
             throw new Violation("a rule deletes the backup of a period", deleted.id() + " of the one from " + own);
         }
@@ -73,10 +89,18 @@ record CalendarChecks(Collection<Manifest> everCommitted, Map<BackupId, Instant>
     private static boolean isReplaced(Manifest deleted, List<TableName> needed, List<Manifest> beside) {
         if (isCompleted(deleted)) {
             return beside.stream()
-                    .anyMatch(other -> isCompleted(other) && Checks.isNewer(other, deleted) && tables(other).containsAll(needed));
+                    .anyMatch(other -> isCompleted(other)
+                            && Checks.isNewer(other, deleted)
+                            && tables(other).containsAll(needed));
         }
-        List<Manifest> better = beside.stream().filter(other -> isCompleted(other) || Checks.isNewer(other, deleted)).toList();
-        return !better.isEmpty() && better.stream().flatMap(other -> tables(other).stream()).toList().containsAll(needed);
+        List<Manifest> better = beside.stream()
+                .filter(other -> isCompleted(other) || Checks.isNewer(other, deleted))
+                .toList();
+        return !better.isEmpty()
+                && better.stream()
+                        .flatMap(other -> tables(other).stream())
+                        .toList()
+                        .containsAll(needed);
     }
 
     private static boolean isCompleted(Manifest backup) {

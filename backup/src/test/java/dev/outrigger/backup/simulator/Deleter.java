@@ -1,6 +1,5 @@
 package dev.outrigger.backup.simulator;
 
-import java.util.Set;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -28,7 +28,11 @@ import java.util.function.Predicate;
  * @param marked what was known when the process wrote the marker of each deletion
  * @param gone the backups that were deleted before a rule began
  */
-record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<BackupId, Knowledge> marked, Set<BackupId> gone) {
+record Deleter(
+        Optional<SimulatedWriter> writer,
+        Optional<Knowledge> known,
+        Map<BackupId, Knowledge> marked,
+        Set<BackupId> gone) {
 
     /** Completes deletions that others have decided. */
     static final Deleter OF_OTHERS = new Deleter(Optional.empty(), Optional.empty(), Map.of(), Set.of());
@@ -126,9 +130,14 @@ record Deleter(Optional<SimulatedWriter> writer, Optional<Knowledge> known, Map<
                 && checks.maxAge(deleted.id()).compareTo(rule.minAge().get()) < 0) {
             throw new Violation("a rule deletes a backup that is too young", deleted.id());
         }
-        rule.calendar().ifPresent(calendar -> checks.calendar().requireAllowed(calendar, deleted,
-                other -> !gone.contains(other.id()) && !mustKnow(then -> then.isDamaged(other), other, deleted, checks),
-                table -> !wasDropped(deleted, table, checks)));
+        rule.calendar()
+                .ifPresent(calendar -> checks.calendar()
+                        .requireAllowed(
+                                calendar,
+                                deleted,
+                                other -> !gone.contains(other.id())
+                                        && !mustKnow(then -> then.isDamaged(other), other, deleted, checks),
+                                table -> !wasDropped(deleted, table, checks)));
     }
 
     private void requireCopies(Manifest deleted, TableName table, List<Manifest> backups, String which, Checks checks) {

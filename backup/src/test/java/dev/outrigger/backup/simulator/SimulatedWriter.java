@@ -1,14 +1,14 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.retention.CalendarRule;
-import dev.outrigger.backup.spi.KeptPeriods;
-import java.time.ZoneId;
-import java.util.List;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.retention.CalendarRule;
 import dev.outrigger.backup.internal.retention.RetentionRule;
+import dev.outrigger.backup.spi.KeptPeriods;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,7 +21,8 @@ import java.util.Optional;
  */
 record SimulatedWriter(WriterName name, SimulatedTables tables, RetentionRule rule, boolean isCluster) {
 
-    private static final List<String> ZONES = List.of("UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe");
+    private static final List<String> ZONES =
+            List.of("UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe");
 
     /** Returns a writer with some rule, and one or two tables. */
     static SimulatedWriter choose(Choices choices, String name, boolean isCluster, boolean usesKeys) {

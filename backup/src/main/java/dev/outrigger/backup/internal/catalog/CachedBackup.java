@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.catalog;
 
-import java.time.Instant;
 import dev.outrigger.backup.spi.TableName;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,7 +26,10 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
 
     static CachedBackup of(BackupEntry entry, Optional<? extends Collection<TableName>> damagedTables) {
         return new CachedBackup(
-                entry.withTables(List.of()), pack(entry.tables()), damagedTables.map(CachedBackup::pack), Optional.empty());
+                entry.withTables(List.of()),
+                pack(entry.tables()),
+                damagedTables.map(CachedBackup::pack),
+                Optional.empty());
     }
 
     /** A name may contain any character, so its length precedes it. */
@@ -60,7 +63,8 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
     int bytes() {
         return ENTRY_BYTES
                 + RECIPIENT_BYTES * entry.recipients().keys().size()
-                + (entry.increment().isPresent() ? INCREMENT_BYTES : 0) + (storedAt.isPresent() ? TIME_BYTES : 0)
+                + (entry.increment().isPresent() ? INCREMENT_BYTES : 0)
+                + (storedAt.isPresent() ? TIME_BYTES : 0)
                 + entry.product().map(product -> product.version().length()).orElse(0)
                 + damagedTables.orElse("").length();
     }

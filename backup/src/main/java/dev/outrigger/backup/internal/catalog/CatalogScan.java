@@ -261,7 +261,9 @@ final class CatalogScan implements BackupRepository.Visitor {
         try {
             manifest = repository.manifests().read(listed.id());
             lockedUntil = manifest.isPresent() ? repository.lockedUntil(manifest.get()) : Optional.empty();
-            storedAt = manifest.filter(retention::dependsOnStoredTime).isPresent() ? repository.modifiedAt(new ManifestName(listed.id())) : Optional.empty();
+            storedAt = manifest.filter(retention::dependsOnStoredTime).isPresent()
+                    ? repository.modifiedAt(new ManifestName(listed.id()))
+                    : Optional.empty();
         } catch (BadManifestException e) {
             // Perhaps another version was read. The listed one can return, if somebody repairs the manifest from a
             // copy.
@@ -283,7 +285,10 @@ final class CatalogScan implements BackupRepository.Visitor {
         boolean isBackup = manifest.get().status().isBackup();
         cache.putTimestamp(listed.key(), isBackup ? manifest.get().timestamp() : CatalogCache.TOMBSTONE);
         return isBackup
-                ? Optional.of(found(listed, content(listed, BackupEntry.of(manifest.get(), location, lockedUntil)).withStoredAt(storedAt)))
+                ? Optional.of(found(
+                        listed,
+                        content(listed, BackupEntry.of(manifest.get(), location, lockedUntil))
+                                .withStoredAt(storedAt)))
                 : Optional.empty();
     }
 

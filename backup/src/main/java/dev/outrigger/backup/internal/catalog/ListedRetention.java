@@ -1,14 +1,14 @@
 package dev.outrigger.backup.internal.catalog;
 
-import dev.outrigger.backup.internal.retention.BackupTimes;
-import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.catalog.CatalogScan.Found;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.retention.BackupTimes;
 import dev.outrigger.backup.internal.retention.RetentionRule;
 import dev.outrigger.backup.internal.retention.WriterBackups;
 import dev.outrigger.backup.internal.retention.WriterBackups.Summary;
@@ -134,7 +134,8 @@ final class ListedRetention implements CatalogScan.Observer {
                             any -> "no rule deletes a backup while the manifest of " + corrupt.orElseThrow()
                                     + " is unreadable"));
         }
-        own.forEach(this::collect);
+        // A manifest can have become unreadable since its position was cached.
+        own.stream().filter(found -> found.position().timestamp().isPresent()).forEach(this::collect);
         Map<BackupId, String> texts = new HashMap<>(decide(own));
         if (rule.isPresent() && !isCollecting()) {
             String unknown = "unknown: this writer has too many backups or tables here for a list."
@@ -164,7 +165,9 @@ final class ListedRetention implements CatalogScan.Observer {
                         backup.entry().series(),
                         backup.entry().sizeBytes().orElse(0),
                         unpacked.computeIfAbsent(backup.tables(), packed -> unpack(packed, shown)),
-                        backup.damagedTables().map(packed -> Set.copyOf(unpack(packed, shown))), backup.entry().status() == EntryStatus.PARTIAL, new BackupTimes(backup.entry().timestamp().orElseThrow(), backup.storedAt()))));
+                        backup.damagedTables().map(packed -> Set.copyOf(unpack(packed, shown))),
+                        backup.entry().status() == EntryStatus.PARTIAL,
+                        new BackupTimes(backup.entry().timestamp().orElseThrow(), backup.storedAt()))));
         List<IndexEntry> entries =
                 index.orElseGet(() -> own.stream().map(this::indexEntry).toList());
         return new WriterBackups(context, repository, context.writer()).describe(rule, entries, results, summaries);

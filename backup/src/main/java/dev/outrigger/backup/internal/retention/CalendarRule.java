@@ -66,7 +66,8 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone) {
             if (count > 2 && schedule.isPresent()) {
                 // The newest period may have just begun, and the oldest keeps its last backup.
                 int between = Math.min(count - 2, MAX_ESTIMATED_PERIODS);
-                reach = Math.max(reach, 2 + schedule.get().runsIn(unit.shortest().multipliedBy(between), Instant.EPOCH));
+                reach = Math.max(
+                        reach, 2 + schedule.get().runsIn(unit.shortest().multipliedBy(between), Instant.EPOCH));
             }
         }
         return reach;

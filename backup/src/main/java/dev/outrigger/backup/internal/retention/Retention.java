@@ -53,7 +53,8 @@ public final class Retention {
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
         Map<BackupId, String> lastCopies = copies(newestFirst);
         Map<BackupId, String> held = held(newestFirst);
-        Map<BackupId, String> periods = rule.map(known -> periods(known, newestFirst)).orElse(Map.of());
+        Map<BackupId, String> periods =
+                rule.map(known -> periods(known, newestFirst)).orElse(Map.of());
         Map<BackupId, RetentionDecision> decisions = new LinkedHashMap<>();
         Set<TableName> newerTables = new HashSet<>();
         long newerGood = 0;
@@ -125,11 +126,14 @@ public final class Retention {
         return rule.calendar().map(calendar -> calendar.kept(own)).orElse(Map.of());
     }
 
-    private static RetentionDecision decide(RetentionRule rule, long newerGood, Optional<String> periods, Optional<String> lastCopy) {
+    private static RetentionDecision decide(
+            RetentionRule rule, long newerGood, Optional<String> periods, Optional<String> lastCopy) {
         if (periods.isPresent()) {
             // A period can last for years, and must not hide that newer backups lack a table.
             return new Keep(periods.get()
-                    + lastCopy.filter(any -> newerGood >= rule.newerBackups()).map(reason -> "; " + reason).orElse(""));
+                    + lastCopy.filter(any -> newerGood >= rule.newerBackups())
+                            .map(reason -> "; " + reason)
+                            .orElse(""));
         }
         if (newerGood < rule.newerBackups()) {
             return new Keep("newer good backups of rule " + rule.name() + ": " + newerGood + " (expected: >= "

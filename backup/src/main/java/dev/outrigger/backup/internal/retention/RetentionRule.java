@@ -3,10 +3,10 @@ package dev.outrigger.backup.internal.retention;
 import dev.outrigger.backup.internal.calendar.CronExpression;
 import dev.outrigger.backup.internal.calendar.MostRuns;
 import dev.outrigger.backup.internal.calendar.Schedule;
-import java.time.Instant;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.spi.BackupPolicy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param minAge how old the backup must be by the clock of the store; empty if the age does not matter
  * @param calendar keeps further backups; empty if the rule keeps no periods
  */
-public record RetentionRule(RuleName name, long newerBackups, Optional<Duration> minAge, Optional<CalendarRule> calendar) {
+public record RetentionRule(
+        RuleName name, long newerBackups, Optional<Duration> minAge, Optional<CalendarRule> calendar) {
 
     /** @throws IllegalArgumentException if the number is below 1 */
     public RetentionRule {
@@ -44,9 +45,12 @@ public record RetentionRule(RuleName name, long newerBackups, Optional<Duration>
             return Optional.empty();
         }
         Optional<Long> planned = policy.keepFor().flatMap(duration -> plannedRuns(policy, duration));
-        if (policy.keepFor().isPresent() && planned.isEmpty() && policy.keepLast().isEmpty()) {
-            throw new IllegalArgumentException("keep for: " + policy.keepFor().get()
-                    + " (expected: beside it backupAt, backupEvery or keepLast, since no clock alone deletes a backup)");
+        if (policy.keepFor().isPresent()
+                && planned.isEmpty()
+                && policy.keepLast().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "keep for: " + policy.keepFor().get()
+                            + " (expected: beside it backupAt, backupEvery or keepLast, since no clock alone deletes a backup)");
         }
         long newer = Math.max(policy.keepLast().orElse(1), planned.orElse(1L));
         return Optional.of(new RetentionRule(name, newer, policy.keepFor(), calendar));
@@ -54,7 +58,8 @@ public record RetentionRule(RuleName name, long newerBackups, Optional<Duration>
 
     /** Estimates how many backups a policy makes from the oldest that this rule keeps to the newest, both included. */
     public long reach(BackupPolicy policy) {
-        return Math.max(newerBackups, calendar.map(rule -> rule.reach(schedule(policy))).orElse(0L));
+        return Math.max(
+                newerBackups, calendar.map(rule -> rule.reach(schedule(policy))).orElse(0L));
     }
 
     /** Does not count back from now: a wrong clock could point into a gap of the schedule, where nothing is planned. */
@@ -66,6 +71,9 @@ public record RetentionRule(RuleName name, long newerBackups, Optional<Duration>
     }
 
     private static Optional<Schedule> schedule(BackupPolicy policy) {
-        return Schedule.of(policy.backupInterval(), policy.times().backups(), policy.times().zone());
+        return Schedule.of(
+                policy.backupInterval(),
+                policy.times().backups(),
+                policy.times().zone());
     }
 }

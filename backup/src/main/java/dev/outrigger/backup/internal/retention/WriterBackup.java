@@ -36,7 +36,9 @@ public record WriterBackup(
         Optional<Set<TableName>> damagedTables,
         Optional<Long> hold,
         boolean suspect,
-        boolean passed, boolean partial, BackupTimes times) {
+        boolean passed,
+        boolean partial,
+        BackupTimes times) {
 
     public static final Comparator<WriterBackup> NEWEST_FIRST = Comparator.comparingLong(WriterBackup::sequence)
             .thenComparing(WriterBackup::id)
@@ -47,12 +49,34 @@ public record WriterBackup(
         List<TableName> others =
                 tables.stream().filter(table -> !dropped.contains(table)).toList();
         return new WriterBackup(
-                id, sequence, rule, sizeBytes, others, verification, damagedTables, hold, suspect, passed, partial, times);
+                id,
+                sequence,
+                rule,
+                sizeBytes,
+                others,
+                verification,
+                damagedTables,
+                hold,
+                suspect,
+                passed,
+                partial,
+                times);
     }
 
     WriterBackup withHold(Optional<Long> first) {
         return new WriterBackup(
-                id, sequence, rule, sizeBytes, tables, verification, damagedTables, first, suspect, passed, partial, times);
+                id,
+                sequence,
+                rule,
+                sizeBytes,
+                tables,
+                verification,
+                damagedTables,
+                first,
+                suspect,
+                passed,
+                partial,
+                times);
     }
 
     /** Tells whether retention must not count on the backup. */

@@ -1,16 +1,14 @@
 package dev.outrigger.backup.internal.retention;
 
-import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
-import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.store.StoreException;
-import java.time.Instant;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
@@ -20,7 +18,9 @@ import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -92,7 +92,9 @@ public final class WriterBackups {
             Optional<SeriesId> series,
             long sizeBytes,
             List<TableName> tables,
-            Optional<Set<TableName>> damagedTables, boolean partial, BackupTimes times) {}
+            Optional<Set<TableName>> damagedTables,
+            boolean partial,
+            BackupTimes times) {}
 
     /**
      * Reads all backups, without the copies of tables that were dropped on purpose.
@@ -204,7 +206,9 @@ public final class WriterBackups {
         for (int i = entries.size() - 1; i >= 0; i--) {
             BackupId id = entries.get(i).id();
             try {
-                if (readSummary(id, Optional.empty()).filter(isFor(entries.get(i))).isPresent()
+                if (readSummary(id, Optional.empty())
+                                .filter(isFor(entries.get(i)))
+                                .isPresent()
                         && verifications.of(id).stream().noneMatch(name -> name.outcome() == Outcome.DAMAGED)) {
                     return Optional.of(id);
                 }
@@ -244,14 +248,14 @@ public final class WriterBackups {
     /** Returns empty for a tombstone. */
     private Optional<Manifest> readManifest(BackupId id) throws IOException, BadManifestException {
         try {
-            return
-                    manifests.readOrMalformed(id).filter(found -> found.status().isBackup());
+            return manifests.readOrMalformed(id).filter(found -> found.status().isBackup());
         } catch (BadManifestException e) {
             throw new BadManifestException("backup " + id + ": " + e.getMessage());
         }
     }
 
-    private Optional<Summary> readSummary(BackupId id, Optional<Instant> stored) throws IOException, BadManifestException {
+    private Optional<Summary> readSummary(BackupId id, Optional<Instant> stored)
+            throws IOException, BadManifestException {
         Optional<Manifest> backup = readManifest(id);
         if (backup.isEmpty()) {
             return Optional.empty();
@@ -264,7 +268,9 @@ public final class WriterBackups {
                 backup.get().series(),
                 backup.get().fileBytes(),
                 tables,
-                verifications.damagedTables(tables, results.getOrDefault(id, List.of())), backup.get().status() == ManifestStatus.PARTIAL, new BackupTimes(backup.get().timestamp(), stored)));
+                verifications.damagedTables(tables, results.getOrDefault(id, List.of())),
+                backup.get().status() == ManifestStatus.PARTIAL,
+                new BackupTimes(backup.get().timestamp(), stored)));
     }
 
     /** Accepts the backup for which an entry was written. */
@@ -296,7 +302,9 @@ public final class WriterBackups {
                 suspect ? Optional.empty() : summary.damagedTables(),
                 Optional.empty(),
                 suspect,
-                passed, summary.partial(), summary.times()));
+                passed,
+                summary.partial(),
+                summary.times()));
     }
 
     private boolean isDamaged(SeriesId series, BackupId unverified) throws IOException {

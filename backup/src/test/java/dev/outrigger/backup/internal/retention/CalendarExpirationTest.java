@@ -57,14 +57,15 @@ class CalendarExpirationTest {
 
         Map<String, String> listed = listed(catalog);
 
-        assertThat(listed).containsExactly(
-                entry("b1", "rule default may delete it"),
-                entry("b2", "stays: daily: 2026-01-02"),
-                entry("b3", "stays: daily: 2026-01-02"),
-                entry("b4", "rule default may delete it"),
-                entry("b5", "stays: daily: 2026-01-03 by the clock of the storage"),
-                entry("b6", "stays: daily: 2026-01-03"),
-                entry("b7", "stays: daily: 2026-01-04"));
+        assertThat(listed)
+                .containsExactly(
+                        entry("b1", "rule default may delete it"),
+                        entry("b2", "stays: daily: 2026-01-02"),
+                        entry("b3", "stays: daily: 2026-01-02"),
+                        entry("b4", "rule default may delete it"),
+                        entry("b5", "stays: daily: 2026-01-03 by the clock of the storage"),
+                        entry("b6", "stays: daily: 2026-01-03"),
+                        entry("b7", "stays: daily: 2026-01-04"));
         for (Map.Entry<String, String> each : listed.entrySet()) {
             assertThat(catalog.retention(new BackupId(each.getKey()))).contains(each.getValue());
         }
@@ -133,7 +134,9 @@ class CalendarExpirationTest {
         }
         assertThat(location.listedIds()).containsExactly("b38", "b31");
         assertThat(location.verify("b31").isFine()).isTrue();
-        assertThat(location.catalog().list(2, Optional.empty()).backups()).extracting(BackupEntry::series).doesNotHaveDuplicates();
+        assertThat(location.catalog().list(2, Optional.empty()).backups())
+                .extracting(BackupEntry::series)
+                .doesNotHaveDuplicates();
     }
 
     private static Instant day(int ofYear) {
@@ -158,12 +161,16 @@ class CalendarExpirationTest {
     }
 
     private BackupCatalog catalog(BackupPolicy policy, MemoryStore store) {
-        return new BackupCatalog(location.context(), RetentionRule.of(policy), location.repository(store), new CatalogCache());
+        return new BackupCatalog(
+                location.context(), RetentionRule.of(policy), location.repository(store), new CatalogCache());
     }
 
     private static Map<String, String> listed(BackupCatalog catalog) throws Exception {
         Map<String, String> texts = new TreeMap<>();
-        catalog.list(100, Optional.empty()).backups().forEach(backup -> texts.put(backup.id().value(), backup.retention().orElseThrow()));
+        catalog.list(100, Optional.empty())
+                .backups()
+                .forEach(backup ->
+                        texts.put(backup.id().value(), backup.retention().orElseThrow()));
         return texts;
     }
 

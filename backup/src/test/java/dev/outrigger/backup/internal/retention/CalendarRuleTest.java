@@ -34,7 +34,10 @@ class CalendarRuleTest {
     private static List<WriterBackup> parse(String text) {
         List<WriterBackup> backups = new ArrayList<>();
         for (String word : text.split(" ", -1)) {
-            List<Instant> days = Stream.of(word.replaceAll("[^-0-9/]", "").split("/", -1)).map(Long::parseLong).map(CalendarRuleTest::day).toList();
+            List<Instant> days = Stream.of(word.replaceAll("[^-0-9/]", "").split("/", -1))
+                    .map(Long::parseLong)
+                    .map(CalendarRuleTest::day)
+                    .toList();
             backups.add(backup(backups.size() + 1L, days.get(0), days.get(days.size() - 1), word));
         }
         return backups;
@@ -77,18 +80,23 @@ class CalendarRuleTest {
             a node whose clock races loses nothing           | 2 | 1 2 10/3 20/3 30/3         | [2, 4, 5]
             """)
     void theLastDaysKeepTheirBackups(String fact, int days, String backups, String staying) {
-        assertThat(kept(POLICY.keepDaily(days), parse(backups)).keySet()).as(fact).hasToString(staying);
+        assertThat(kept(POLICY.keepDaily(days), parse(backups)).keySet())
+                .as(fact)
+                .hasToString(staying);
     }
 
     @Test
     void theReasonNamesEachPeriod() {
-        BackupPolicy policy = POLICY.keepLast(2).keepDaily(1).keepWeekly(1).keepMonthly(2).keepYearly(2);
+        BackupPolicy policy =
+                POLICY.keepLast(2).keepDaily(1).keepWeekly(1).keepMonthly(2).keepYearly(2);
         assertThat(kept(policy, parse("1 2 29 30/31abc 31 32 33")))
                 .containsExactly(
                         entry(1L, "yearly: the oldest backup until 2 years have one"),
                         entry(3L, "monthly: 2026-11 by the clock of the storage"),
-                        entry(4L, "weekly: 2026-W49, monthly: 2026-11, yearly: 2026; it has the last good copy of table c."
-                                + " Newer backups do not have table c. If it was dropped on purpose: PUT /dropped-tables/c"),
+                        entry(
+                                4L,
+                                "weekly: 2026-W49, monthly: 2026-11, yearly: 2026; it has the last good copy of table c."
+                                        + " Newer backups do not have table c. If it was dropped on purpose: PUT /dropped-tables/c"),
                         entry(6L, "newer good backups of rule default: 1 (expected: >= 2)"),
                         entry(7L, "daily: 2026-12-03, weekly: 2026-W49, monthly: 2026-12, yearly: 2026"));
     }
@@ -103,22 +111,27 @@ class CalendarRuleTest {
     @Test
     void theWeekAroundNewYearKeepsItsSunday() {
         assertThat(kept(POLICY.keepWeekly(3), every(Duration.ofDays(1), "2025-12-21T02:00:00Z", 19)))
-                .containsExactly(entry(8L, "weekly: 2025-W52"), entry(15L, "weekly: 2026-W01"), entry(19L, "weekly: 2026-W02"));
+                .containsExactly(
+                        entry(8L, "weekly: 2025-W52"), entry(15L, "weekly: 2026-W01"), entry(19L, "weekly: 2026-W02"));
     }
 
     /** See https://github.com/kopia/kopia/issues/5348. */
     @Test
     void daysAndWeeksEndAtTheSameMidnightOfTheZone() {
-        BackupPolicy policy = POLICY.timeZone(ZoneId.of("America/Los_Angeles")).keepDaily(2).keepWeekly(2);
+        BackupPolicy policy =
+                POLICY.timeZone(ZoneId.of("America/Los_Angeles")).keepDaily(2).keepWeekly(2);
         assertThat(kept(policy, every(Duration.ofHours(1), "2026-04-26T01:00:00-07:00", 30)))
-                .containsExactly(entry(23L, "daily: 2026-04-26, weekly: 2026-W17"), entry(30L, "daily: 2026-04-27, weekly: 2026-W18"));
+                .containsExactly(
+                        entry(23L, "daily: 2026-04-26, weekly: 2026-W17"),
+                        entry(30L, "daily: 2026-04-27, weekly: 2026-W18"));
     }
 
     /** See https://github.com/borgbackup/borg/issues/1980. */
     @Test
     void aDayOf25HoursIsOneDay() {
         BackupPolicy policy = POLICY.timeZone(ZoneId.of("Europe/Rome")).keepDaily(3);
-        assertThat(kept(policy, every(Duration.ofHours(1), "2016-10-29T23:30:00+02:00", 27))).containsOnlyKeys(1L, 26L, 27L);
+        assertThat(kept(policy, every(Duration.ofHours(1), "2016-10-29T23:30:00+02:00", 27)))
+                .containsOnlyKeys(1L, 26L, 27L);
     }
 
     /** See https://github.com/borgbackup/borg/issues/997. */
@@ -145,10 +158,17 @@ class CalendarRuleTest {
                 left.removeIf(backup -> !staying.contains(backup.sequence()));
                 // If a clock returns to a period, a freed place can let its completed backup replace a partial one.
                 boolean clocksAreRight = seed % 3 == 0;
-                assertThat(kept(policy, left).keySet()).as("second run, seed %d", seed)
-                    .containsAll(left.stream().filter(backup -> clocksAreRight || !backup.partial()).map(WriterBackup::sequence).toList());
+                assertThat(kept(policy, left).keySet())
+                        .as("second run, seed %d", seed)
+                        .containsAll(left.stream()
+                                .filter(backup -> clocksAreRight || !backup.partial())
+                                .map(WriterBackup::sequence)
+                                .toList());
             }
-            assertThat(left).as("seed %d", seed).extracting(WriterBackup::sequence).containsAll(kept(policy, truth).keySet());
+            assertThat(left)
+                    .as("seed %d", seed)
+                    .extracting(WriterBackup::sequence)
+                    .containsAll(kept(policy, truth).keySet());
         }
     }
 
@@ -164,12 +184,17 @@ class CalendarRuleTest {
             Set<Long> before = kept(policy, parse(String.join(" ", words))).keySet();
             int doubted = random.nextInt(words.size());
             words.set(doubted, words.get(doubted) + "~");
-            assertThat(kept(policy, parse(String.join(" ", words))).keySet()).as("%s", words).containsAll(before);
+            assertThat(kept(policy, parse(String.join(" ", words))).keySet())
+                    .as("%s", words)
+                    .containsAll(before);
         }
     }
 
     private static BackupPolicy randomPolicy(Random random) {
-        return POLICY.keepDaily(1 + random.nextInt(5)).keepWeekly(random.nextInt(5)).keepMonthly(random.nextInt(5)).keepYearly(random.nextInt(3));
+        return POLICY.keepDaily(1 + random.nextInt(5))
+                .keepWeekly(random.nextInt(5))
+                .keepMonthly(random.nextInt(5))
+                .keepYearly(random.nextInt(3));
     }
 
     private static String randomTraits(Random random) {
@@ -195,16 +220,30 @@ class CalendarRuleTest {
     void noReadingOfTheClockCountsMoreRuns() {
         Random random = new Random(1);
         for (int i = 0; i < 100; i++) {
-            String when = "0 %d,%d,%d * * %d,%d".formatted(random.nextInt(24), random.nextInt(24), random.nextInt(24), random.nextInt(7), random.nextInt(7));
+            String when = "0 %d,%d,%d * * %d,%d"
+                    .formatted(
+                            random.nextInt(24),
+                            random.nextInt(24),
+                            random.nextInt(24),
+                            random.nextInt(7),
+                            random.nextInt(7));
             Duration time = Duration.ofHours(1L + random.nextInt(400));
-            Schedule schedule = Schedule.of(Optional.empty(), Optional.of(when), ZoneOffset.UTC).orElseThrow();
-            assertThat(Stream.iterate(START, schedule::next).limit(10).mapToLong(end -> schedule.runsIn(time, end)).max())
+            Schedule schedule = Schedule.of(Optional.empty(), Optional.of(when), ZoneOffset.UTC)
+                    .orElseThrow();
+            assertThat(Stream.iterate(START, schedule::next)
+                            .limit(10)
+                            .mapToLong(end -> schedule.runsIn(time, end))
+                            .max())
                     .as("%s for %s", when, time)
                     .hasValue(newerBackups(when, time));
         }
     }
 
     private static long newerBackups(String when, Duration time) {
-        return RetentionRule.of(POLICY.timeZone(ZoneId.of("Europe/Berlin")).backupAt(when).keepFor(time)).orElseThrow().newerBackups();
+        return RetentionRule.of(POLICY.timeZone(ZoneId.of("Europe/Berlin"))
+                        .backupAt(when)
+                        .keepFor(time))
+                .orElseThrow()
+                .newerBackups();
     }
 }

@@ -27,7 +27,9 @@ final class DatedBackups {
     static WriterBackup backup(long sequence, Instant requested, Instant stored, String traits) {
         String letters = traits.replaceAll("[^a-z]", "");
         List<TableName> tables = (letters.isEmpty() ? "ab" : letters)
-                .chars().mapToObj(table -> new TableName(Character.toString(table))).toList();
+                .chars()
+                .mapToObj(table -> new TableName(Character.toString(table)))
+                .toList();
         boolean damaged = traits.contains("!");
         boolean suspect = traits.contains("~");
         return new WriterBackup(
@@ -47,7 +49,8 @@ final class DatedBackups {
 
     /** Returns the reasons of the backups that stay, by their sequence numbers. */
     static SortedMap<Long, String> kept(BackupPolicy policy, List<WriterBackup> backups) {
-        Map<BackupId, RetentionDecision> decisions = Retention.decide(RetentionRule.of(policy), backups, "DELETE /replacement");
+        Map<BackupId, RetentionDecision> decisions =
+                Retention.decide(RetentionRule.of(policy), backups, "DELETE /replacement");
         SortedMap<Long, String> reasons = new TreeMap<>();
         for (WriterBackup backup : backups) {
             if (decisions.get(backup.id()) instanceof RetentionDecision.Keep keep) {

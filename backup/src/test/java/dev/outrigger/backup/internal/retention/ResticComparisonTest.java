@@ -30,7 +30,8 @@ class ResticComparisonTest {
 
     private static final int POLICIES = 20;
     private static final int HISTORIES_OF_A_POLICY = 10;
-    private static final List<String> ZONES = List.of("UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe", "Pacific/Kiritimati");
+    private static final List<String> ZONES =
+            List.of("UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe", "Pacific/Kiritimati");
 
     @Test
     void twoHundredHistoriesKeepWhatResticKeeps(@TempDir Path directory) throws Exception {
@@ -44,10 +45,15 @@ class ResticComparisonTest {
                 ZoneId zone = ZoneId.of(ZONES.get(history % ZONES.size()));
                 List<WriterBackup> backups = history(random);
                 for (WriterBackup backup : backups) {
-                    restic.addSnapshot("h" + history, Long.toString(backup.sequence()), backup.times().requested().atZone(zone));
+                    restic.addSnapshot(
+                            "h" + history,
+                            Long.toString(backup.sequence()),
+                            backup.times().requested().atZone(zone));
                 }
                 Map<Long, String> kept = DatedBackups.kept(policy.timeZone(zone), backups);
-                if (!keepsOldest && backups.size() > policy.keepLast().orElse(0) && isOnlyOldest(kept.getOrDefault(1L, ""))) {
+                if (!keepsOldest
+                        && backups.size() > policy.keepLast().orElse(0)
+                        && isOnlyOldest(kept.getOrDefault(1L, ""))) {
                     kept.remove(1L);
                 }
                 ours.put("h" + history, kept.keySet());
@@ -69,7 +75,8 @@ class ResticComparisonTest {
 
     /** Begins before a new year. The gaps are from a minute to a year. */
     private static List<WriterBackup> history(Random random) {
-        Instant time = Instant.parse((2000 + random.nextInt(15)) + "-12-01T00:00:00Z").plus(Duration.ofHours(random.nextInt(744)));
+        Instant time = Instant.parse((2000 + random.nextInt(15)) + "-12-01T00:00:00Z")
+                .plus(Duration.ofHours(random.nextInt(744)));
         int count = 1 + random.nextInt(80);
         int scales = 1 + random.nextInt(11);
         List<WriterBackup> backups = new ArrayList<>();
@@ -86,15 +93,18 @@ class ResticComparisonTest {
 
     private static Map<String, Set<Long>> keptBy(ResticRepository restic, BackupPolicy policy) throws Exception {
         KeptPeriods periods = policy.keepPeriods();
-        String groups = restic.run("forget --dry-run --no-lock --json --keep-last " + policy.keepLast().orElse(0)
+        String groups = restic.run("forget --dry-run --no-lock --json --keep-last "
+                + policy.keepLast().orElse(0)
                 + " --keep-daily " + periods.daily() + " --keep-weekly " + periods.weekly()
                 + " --keep-monthly " + periods.monthly() + " --keep-yearly " + periods.yearly());
         byte[] document = ("{\"groups\":" + groups + "}").getBytes(UTF_8);
         Map<String, Set<Long>> kept = new TreeMap<>();
         for (JsonObject group : JsonReader.object(document, 1 << 24).objects("groups")) {
-            kept.put(group.string("host"), group.objects("keep").stream()
-                    .map(snapshot -> Long.valueOf(snapshot.string("username")))
-                    .collect(Collectors.toSet()));
+            kept.put(
+                    group.string("host"),
+                    group.objects("keep").stream()
+                            .map(snapshot -> Long.valueOf(snapshot.string("username")))
+                            .collect(Collectors.toSet()));
         }
         return kept;
     }

@@ -46,7 +46,8 @@ final class ResticRepository {
 
     /** Returns the output of a command. */
     String run(String arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(Programs.path("restic"), "--no-cache", "--repo", directory.toString()));
+        List<String> command =
+                new ArrayList<>(List.of(Programs.path("restic"), "--no-cache", "--repo", directory.toString()));
         command.addAll(List.of(arguments.split(" ", -1)));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("RESTIC_"));
@@ -60,14 +61,21 @@ final class ResticRepository {
     void addSnapshot(String host, String user, ZonedDateTime time) throws Exception {
         byte[] nonce = new byte[BLOCK];
         nonces.nextBytes(nonce);
-        byte[] content = encrypt(key.string("encrypt"), nonce, JsonWriter.object(json -> json
-                .field("time", DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time))
-                .field("tree", "0".repeat(64))
-                .strings("paths", List.of("/data"))
-                .field("hostname", host)
-                .field("username", user)));
-        byte[] file = ByteBuffer.allocate(content.length + 2 * BLOCK).put(nonce).put(content).put(mac(nonce, content)).array();
-        snapshots.add(Files.write(directory.resolve("snapshots").resolve(Sha256.of(file).hex()), file));
+        byte[] content = encrypt(
+                key.string("encrypt"),
+                nonce,
+                JsonWriter.object(json -> json.field("time", DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time))
+                        .field("tree", "0".repeat(64))
+                        .strings("paths", List.of("/data"))
+                        .field("hostname", host)
+                        .field("username", user)));
+        byte[] file = ByteBuffer.allocate(content.length + 2 * BLOCK)
+                .put(nonce)
+                .put(content)
+                .put(mac(nonce, content))
+                .array();
+        snapshots.add(Files.write(
+                directory.resolve("snapshots").resolve(Sha256.of(file).hex()), file));
     }
 
     void removeSnapshots() throws Exception {
@@ -79,16 +87,23 @@ final class ResticRepository {
 
     private static byte[] encrypt(String secret, byte[] nonce, byte[] text) throws Exception {
         Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
-        cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(Base64.getDecoder().decode(secret), "AES"), new IvParameterSpec(nonce));
+        cipher.init(
+                Cipher.ENCRYPT_MODE,
+                new SecretKeySpec(Base64.getDecoder().decode(secret), "AES"),
+                new IvParameterSpec(nonce));
         return cipher.doFinal(text);
     }
 
     private byte[] mac(byte[] nonce, byte[] content) throws Exception {
-        BigInteger factor = littleEndian(Base64.getDecoder().decode(key.object("mac").string("r"))).and(CLAMP);
+        BigInteger factor = littleEndian(
+                        Base64.getDecoder().decode(key.object("mac").string("r")))
+                .and(CLAMP);
         BigInteger sum = BigInteger.ZERO;
         for (int from = 0; from < content.length; from += BLOCK) {
             byte[] block = Arrays.copyOfRange(content, from, Math.min(content.length, from + BLOCK));
-            sum = sum.add(littleEndian(block).setBit(8 * block.length)).multiply(factor).mod(PRIME);
+            sum = sum.add(littleEndian(block).setBit(8 * block.length))
+                    .multiply(factor)
+                    .mod(PRIME);
         }
         sum = sum.add(littleEndian(encrypt(key.object("mac").string("k"), nonce, new byte[BLOCK])));
         return Arrays.copyOf(reversed(sum.toByteArray()), BLOCK);

@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.time.Instant;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
@@ -12,6 +11,7 @@ import dev.outrigger.backup.internal.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -71,7 +71,9 @@ class RetentionTest {
                             .boxed()
                             .findFirst(),
                     false,
-                    word.contains("+"), false, new BackupTimes(Instant.EPOCH, Optional.empty())));
+                    word.contains("+"),
+                    false,
+                    new BackupTimes(Instant.EPOCH, Optional.empty())));
         }
         return backups;
     }
