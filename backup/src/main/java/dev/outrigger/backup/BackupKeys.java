@@ -4,31 +4,42 @@ import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.encryption.HostIdentities;
 import dev.outrigger.backup.internal.encryption.Identities;
 import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.encryption.TypedRecipients;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.node.KeysCheck;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.log.Log;
-import dev.outrigger.secrets.SecretValue;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/** The keys that a host gives to its {@link BackupsBuilder}. Used by one thread. */
-final class BackupKeys {
+/** The keys of a node, as {@link KeySources} has read them. */
+record BackupKeys(
+        Optional<SigningKey> signingKey,
+        List<SigningKey> alsoAccepted,
+        boolean unsignedAccepted,
+        boolean clearAllowed,
+        TypedRecipients typedRecipients,
+        Optional<HostIdentities> privateKeys) {
+
+    static final BackupKeys NONE =
+            new BackupKeys(Optional.empty(), List.of(), false, false, TypedRecipients.NONE, Optional.empty());
 
     private static final Log LOG = Log.of("outrigger.backup");
+    private static final String SET_SIGNING_KEY = ". Set backup-signing-key-file, which is signingKeyFile() in code";
 
-    Optional<SigningKey> signingKey = Optional.empty();
-    final List<SigningKey> alsoAccepted = new ArrayList<>();
-    boolean unsignedAccepted;
-    boolean clearAllowed;
-    Recipients recipients = Recipients.NONE;
-    Optional<Supplier<SecretValue>> keyFile = Optional.empty();
+    Recipients recipients() {
+        return typedRecipients.usable();
+    }
 
     boolean needJagged() {
-        return recipients.encrypt() || keyFile.isPresent();
+        return recipients().encrypt() || privateKeys.isPresent();
+    }
+
+    /** Returns the check of a node that encrypts or decrypts. */
+    Optional<KeysCheck> healthCheck() {
+        return needJagged() ? Optional.of(new KeysCheck(typedRecipients.notes(), privateKeys)) : Optional.empty();
     }
 
     ManifestSigner signer() {
@@ -39,8 +50,9 @@ final class BackupKeys {
     }
 
     Encryption encryption() {
-        return keyFile.map(supplier -> new Encryption(recipients, new HostIdentities(supplier)))
-                .orElseGet(() -> Encryption.of(recipients, Identities.NONE));
+        return privateKeys
+                .map(keys -> new Encryption(recipients(), keys))
+                .orElseGet(() -> Encryption.of(recipients(), Identities.NONE));
     }
 
     /**
@@ -51,27 +63,30 @@ final class BackupKeys {
     void check(List<BackupPolicy> policies) {
         if (signingKey.isEmpty() && !alsoAccepted.isEmpty()) {
             throw new IllegalArgumentException(
-                    "signing key: none (expected: one, since others are accepted beside it)");
+                    "signing key: none (expected: one, since others are accepted beside it)" + SET_SIGNING_KEY);
         }
-        if (recipients.encrypt() && signingKey.isEmpty()) {
+        if (recipients().encrypt() && signingKey.isEmpty()) {
             throw new IllegalArgumentException("signing key: none (expected: one for encrypted backups, "
-                    + "since anybody who knows a recipient can write a file that it decrypts)");
+                    + "since anybody who knows a recipient can write a file that it decrypts)" + SET_SIGNING_KEY);
         }
-        if (recipients.encrypt()
-                && keyFile.isEmpty()
-                && policies.stream().anyMatch(policy -> policy.proveEvery().isPresent())) {
+        if (recipients().encrypt() && privateKeys.isEmpty() && policies.stream().anyMatch(BackupKeys::rehearses)) {
             throw new IllegalArgumentException(
-                    "identity: none (expected: one, since a policy proves encrypted backups; or no such policy)");
+                    "identity: none (expected: one, since a policy proves encrypted backups; or no such policy)"
+                            + ". Set backup-identity-file, which is identityFile() in code");
         }
-        recipients.keys().forEach(BackupKeys::requireUsable);
-        Identities identities =
-                keyFile.map(supplier -> new HostIdentities(supplier).require()).orElse(Identities.NONE);
-        if (recipients.encrypt()) {
+        recipients().keys().forEach(BackupKeys::requireUsable);
+        typedRecipients.notes().forEach(note -> LOG.warn("{}", note));
+        Identities identities = privateKeys.map(HostIdentities::atStart).orElse(Identities.NONE);
+        if (recipients().encrypt()) {
             log(identities);
         }
         if (clearAllowed) {
             LOG.info("backup-allow-clear is set, so forgotten recipients do not stop a backup in clear");
         }
+    }
+
+    private static boolean rehearses(BackupPolicy policy) {
+        return policy.proveEvery().isPresent() || policy.times().rehearsals().isPresent();
     }
 
     private static void requireUsable(String recipient) {
@@ -86,7 +101,8 @@ final class BackupKeys {
     }
 
     private void log(Identities identities) {
-        if (identities.canRead(recipients)) {
+        Recipients recipients = recipients();
+        if (identities.canRead(recipients) || identities.fault().isPresent()) { // A fault has its own warning.
             LOG.info("Backups are encrypted to {}", recipients);
         } else if (identities.recipients().isEmpty()) {
             LOG.info(

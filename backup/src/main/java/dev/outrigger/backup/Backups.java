@@ -29,6 +29,7 @@ import dev.outrigger.backup.internal.metrics.TaskMetrics;
 import dev.outrigger.backup.internal.node.BackupHistory;
 import dev.outrigger.backup.internal.node.ClosedTablesCheck;
 import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.node.KeysCheck;
 import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
@@ -107,6 +108,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final ObjectStores stores;
     private final JobStores jobStores;
     private final StateDirectoryCheck stateCheck;
+    private final Optional<KeysCheck> keysCheck;
     private final LocationCheck locationCheck;
     private final UpkeepCheck upkeepCheck;
     private final Set<String> hostTaskTypes;
@@ -142,6 +144,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.jobStores = jobStores;
         this.stateCheck =
                 new StateDirectoryCheck(settings.stateDirectory, jobStores.plans()::unreadable, this::maintain);
+        this.keysCheck = settings.keys.healthCheck();
         this.stores = new ObjectStores(
                 AllowedLocations.of(settings.roots),
                 settings.s3InUse(),
@@ -184,7 +187,7 @@ public final class Backups implements Extension, AutoCloseable {
                 new BackupHistory(this::jobs, topology::writesTo),
                 () -> !startedByHost || started);
         this.upkeepCheck = new UpkeepCheck(services, maintenance, topology.tableWriter(), () -> started);
-        addTaskTypes(settings.taskOptions, settings.keys.clearAllowed);
+        addTaskTypes(settings.taskOptions, settings.keys.clearAllowed());
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
         closedTables.start();
@@ -263,6 +266,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);
+        keysCheck.ifPresent(check -> new LibraryRegistrar(registrar).check(KeysCheck.NAME, KeysCheck.OPTIONS, check));
         if (!startedByHost) {
             // Probes are answered before the start hooks run. A host that starts the jobs may wait for readiness first.
             new LibraryRegistrar(registrar).gate(jobsGate);

@@ -8,7 +8,9 @@ import dev.outrigger.backup.internal.cluster.ClusterMember;
 import dev.outrigger.backup.internal.cluster.Membership;
 import dev.outrigger.backup.internal.cluster.PeerClient;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;
-import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.encryption.HostIdentities;
+import dev.outrigger.backup.internal.encryption.KeyFile;
+import dev.outrigger.backup.internal.encryption.TypedRecipients;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.SigningKey;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -88,7 +90,8 @@ public final class BackupsBuilder {
     private Duration pollInterval = Duration.ofMillis(500);
     TaskOptions taskOptions = TaskOptions.defaults();
     Optional<Repositories.StoreOpener> opener = Optional.empty();
-    final BackupKeys keys = new BackupKeys();
+    private final KeySources keySources = new KeySources();
+    BackupKeys keys = BackupKeys.NONE; // until open() has read them
     private boolean unconditionalAllowed;
     Throttle throttle = Throttle.NONE;
     int parallelShards =
@@ -163,7 +166,8 @@ public final class BackupsBuilder {
         settings.ifListed(Setting.BACKUP_ROOTS, locations -> replace(roots, locations));
         settings.ifListed(Setting.BACKUP_ONLY_READ, locations -> replace(onlyRead, locations));
         settings.ifSet(Setting.ALLOW_UNCONDITIONAL_STORE, word -> unconditionalAllowed = OperatorS3Settings.flag(word));
-        settings.ifSet(Setting.BACKUP_ALLOW_CLEAR, word -> keys.clearAllowed = OperatorS3Settings.flag(word));
+        settings.ifSet(Setting.BACKUP_ALLOW_CLEAR, word -> keySources.clearAllowed = OperatorS3Settings.flag(word));
+        keySources.add(settings);
         OperatorS3Settings operator = new OperatorS3Settings(settings);
         s3 = operator.replace(s3);
         operatorS3.add(0, operator);
@@ -203,7 +207,21 @@ public final class BackupsBuilder {
      * @throws IllegalArgumentException if the secret is shorter
      */
     public BackupsBuilder signingKey(byte[] secret) {
-        keys.signingKey = Optional.of(SigningKey.of(secret));
+        keySources.signingKey = Optional.of(KeySources.given(SigningKey.of(secret)));
+        return this;
+    }
+
+    /**
+     * Takes the {@link #signingKey} from a file or pipe. Each byte counts, also a line end. Operators set it with
+     * {@code backup-signing-key-file}.
+     *
+     * <p>Default: backups are not signed.
+     *
+     * <p>{@link #open()} reads the file once. It throws an {@link IOException} if it cannot or the file has more than
+     * 1 MiB, and an {@link IllegalArgumentException} if the file has fewer than 16 bytes.
+     */
+    public BackupsBuilder signingKeyFile(Path file) {
+        keySources.signingKey = Optional.of(KeySources.signingKeyIn(new KeyFile("signing key file", file)));
         return this;
     }
 
@@ -219,7 +237,18 @@ public final class BackupsBuilder {
      * @throws IllegalArgumentException if the secret is shorter
      */
     public BackupsBuilder acceptSigningKey(byte[] secret) {
-        keys.alsoAccepted.add(SigningKey.of(secret));
+        keySources.alsoAccepted.add(KeySources.given(SigningKey.of(secret)));
+        return this;
+    }
+
+    /**
+     * {@linkplain #acceptSigningKey Also accepts} the key in a file, which is read like the {@link #signingKeyFile}.
+     * Each call adds a key. Operators replace all of them with {@code backup-accept-signing-key-file}.
+     *
+     * <p>Default: only the signing key is accepted.
+     */
+    public BackupsBuilder acceptSigningKeyFile(Path file) {
+        keySources.alsoAccepted.add(KeySources.signingKeyIn(new KeyFile("accepted signing key file", file)));
         return this;
     }
 
@@ -231,7 +260,7 @@ public final class BackupsBuilder {
      * <p>Default: a node with a signing key refuses unsigned backups.
      */
     public BackupsBuilder acceptUnsigned() {
-        keys.unsignedAccepted = true;
+        keySources.unsignedAccepted = true;
         return this;
     }
 
@@ -248,11 +277,25 @@ public final class BackupsBuilder {
      * missing.
      *
      * @param recipients 1 to 16 public keys of age, which begin with {@code age1}. An argument may also be the text of
-     *     a file with one such key in each line
-     * @throws IllegalArgumentException if there is no key, there are more than 16, or one is malformed
+     *     a file with one such key in each line. Keys of other types in it are skipped with a warning
+     * @throws IllegalArgumentException if an argument has no such key, there are more than 16, or one is malformed
      */
     public BackupsBuilder encryptTo(String... recipients) {
-        keys.recipients = Recipients.parse(recipients);
+        keySources.recipients = Optional.of(KeySources.given(TypedRecipients.parse(recipients)));
+        return this;
+    }
+
+    /**
+     * {@linkplain #encryptTo Encrypts} to the public keys in a file or pipe, in place of earlier recipients. Keys of
+     * other types than X25519 are skipped with a warning. Operators set it with {@code backup-recipients-file}.
+     *
+     * <p>Default: backups are not encrypted.
+     *
+     * <p>{@link #open()} reads the file once. It throws an {@link IOException} if it cannot, and an
+     * {@link IllegalArgumentException} if a line is malformed, no key is left, or there is no signing key.
+     */
+    public BackupsBuilder recipientsFile(Path file) {
+        keySources.recipients = Optional.of(KeySources.recipientsIn(new KeyFile("recipients file", file)));
         return this;
     }
 
@@ -266,13 +309,13 @@ public final class BackupsBuilder {
      * there, the node refuses if its replacement note names an encrypted backup, or if it has just restored one.
      */
     public BackupsBuilder allowClear() {
-        keys.clearAllowed = true;
+        keySources.clearAllowed = true;
         return this;
     }
 
     /**
      * Sets the source of the private keys that decrypt backups. The node asks it each time, so keys can come and go
-     * without a restart.
+     * without a restart. For keys in a file, use {@link #identityFile}.
      *
      * <p>Default: the node has no private key, and can neither restore nor rehearse encrypted backups.
      *
@@ -284,7 +327,22 @@ public final class BackupsBuilder {
      *     has no key for now
      */
     public BackupsBuilder decryptWith(Supplier<SecretValue> keyFile) {
-        keys.keyFile = Optional.of(requireNonNull(keyFile, "keyFile"));
+        keySources.identities = Optional.of(HostIdentities.suppliedBy(requireNonNull(keyFile, "keyFile")));
+        return this;
+    }
+
+    /**
+     * Decrypts backups with the private keys in a file of {@code age-keygen}, in place of an earlier source. The node
+     * reads the file for each use, so it can come and go without a restart, and cannot be a pipe. Keys of other types
+     * than X25519 are skipped with a warning. Operators set it with {@code backup-identity-file}.
+     *
+     * <p>Default: the node has no private key, and can neither restore nor rehearse encrypted backups.
+     *
+     * <p>The file never stops the start. While it is there and unusable, the check {@code backup-keys} fails.
+     * {@link #open()} throws an {@link dev.outrigger.ops.UnsupportedLibraryException} if the library jagged is missing.
+     */
+    public BackupsBuilder identityFile(Path file) {
+        keySources.identities = Optional.of(HostIdentities.inFile(new KeyFile("identity file", file)));
         return this;
     }
 
@@ -394,7 +452,7 @@ public final class BackupsBuilder {
      *
      * <p>{@link #open()} throws an {@link IllegalArgumentException} if the location is not at or below a {@link #root},
      * or if the policy schedules backups at a location that is {@linkplain #onlyRead only read}. It does the same if
-     * the policy schedules rehearsals of encrypted backups and {@link #decryptWith} was not called.
+     * the policy schedules rehearsals of encrypted backups and the node has no source of private keys.
      *
      * @throws IllegalArgumentException if the location already has a policy, if the name of the retention rule is
      *     malformed, or if the policy has {@code keepFor} with neither a schedule nor {@code keepLast}
@@ -446,8 +504,13 @@ public final class BackupsBuilder {
             return (services, latest) -> new SingleNode(services);
         }
         PeerClient client = peerClient.orElseGet(() -> new PeerHttpClient(peers));
-        return new ClusterMember.Factory(
-                new Membership(placement.get(), peers, client, pollInterval, steadyClock(), keys.recipients.encrypt()));
+        return new ClusterMember.Factory(new Membership(
+                placement.get(),
+                peers,
+                client,
+                pollInterval,
+                steadyClock(),
+                keys.recipients().encrypt()));
     }
 
     /** Returns a clock that nobody can set: leases, deadlines and backoffs depend on it. */
@@ -567,7 +630,7 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Checks the settings, and opens the records of earlier jobs in the state directory. This method starts no thread.
+     * Checks the settings, and opens the records of earlier jobs in the state directory. It leaves no thread running.
      * Jobs begin to run when the sidecar starts in which the result is installed, or
      * {@linkplain #startedByHost() when the host says so}.
      *
@@ -576,7 +639,8 @@ public final class BackupsBuilder {
      *     {@link #policy} does not fit the roots or the keys; a member of a cluster has no shared plans or no writer;
      *     the node id is the writer and is too long for that; a key is malformed, or the signing key is missing that
      *     other keys need; or the host has declared a table that contains the state directory or a root
-     * @throws IOException if the state directory cannot be read or written, or another process uses it
+     * @throws IOException if the state directory cannot be read or written, or another process uses it; or if a file
+     *     with a signing key or with recipients cannot be read
      * @throws dev.outrigger.ops.UnsupportedLibraryException if a library is missing or too old, or the native library
      *     of zstd cannot be loaded
      */
@@ -585,6 +649,7 @@ public final class BackupsBuilder {
             operatorPolicy.location().ifPresent(roots::add);
         }
         policies = operatorPolicy.applyTo(policies.policies(), roots);
+        keys = keySources.read();
         RequiredLibraries.check(roots, keys.needJagged());
         BackupsValidation.check(this);
         OwnDirectories.reserve(this);

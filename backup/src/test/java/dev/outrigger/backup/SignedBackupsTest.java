@@ -56,10 +56,11 @@ class SignedBackupsTest {
         start(builder -> builder.signingKey(key(2)).acceptUnsigned());
 
         assertThat(node.post("/restore", backupRequest("b1", OVERWRITE)))
-                .isEqualTo(problem(
-                        422,
-                        "the manifest's signature is wrong (expected: signed with this host's key)."
-                                + " For a backup of an earlier key, the host can call acceptSigningKey()"));
+                .isEqualTo(
+                        problem(
+                                422,
+                                "the manifest's signature is wrong (expected: signed with this host's key)."
+                                        + " For a backup of an earlier key, set backup-accept-signing-key-file, which is acceptSigningKey() in code"));
         assertThat(node.get("/backups?location=" + TEST_LOCATION)).contains("\"status\":\"corrupt\"");
     }
 
@@ -93,7 +94,7 @@ class SignedBackupsTest {
                 .isEqualTo(
                         problem(
                                 422,
-                                "the manifest is not signed (expected: signed with this host's key). For a backup that is older than the key, the host can call acceptUnsigned()"));
+                                "the manifest is not signed (expected: signed with this host's key). For a backup that is older than the key, set backup-accept-unsigned, which is acceptUnsigned() in code"));
         assertThat(node.get("/backups?location=" + TEST_LOCATION)).contains("\"status\":\"corrupt\"");
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION)).startsWith("422 ");
 

@@ -33,6 +33,9 @@ public final class Settings {
     private static final Pattern SERVICE_LINK = Pattern.compile(
             "(?s)OUTRIGGER_(SERVICE_.*|([^=]+_)?(SERVICE_(HOST|PORT)[_=].*|PORT_\\d+_.*|PORT=\\w+://.*|NAME=/[^/]+/.+))");
 
+    /** A key file that is pasted into a settings file has its key in a line of its own, where it is read as a name. */
+    private static final Pattern PRIVATE_KEY = Pattern.compile("(?i)(AGE-SECRET-KEY-)[\\w-]+");
+
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}&&[^ ]]");
 
@@ -149,10 +152,10 @@ public final class Settings {
         return new IllegalArgumentException(value.place + visible(message), cause);
     }
 
-    /** Otherwise a message would refuse what looks right, such as a number with a no-break space. */
+    /** Hides private keys, and shows invisible characters. Otherwise a message would refuse what looks right, such as a number with a no-break space. */
     private static String visible(String text) {
         return INVISIBLE
-                .matcher(text)
+                .matcher(PRIVATE_KEY.matcher(text).replaceAll("$1…"))
                 .replaceAll(found ->
                         String.format(Locale.ROOT, "<U+%04X>", found.group().codePointAt(0)));
     }

@@ -54,7 +54,7 @@ public final class ClearTextGuard {
             throws IOException {
         return cause(request, repository, members, index)
                 .map(cause -> "recipients: none (expected: some, since " + cause
-                        + "). Start this node with its recipients, which is encryptTo() in code."
+                        + "). Start this node with its backup-recipients-file, which is recipientsFile() or encryptTo() in code."
                         + " To back up in clear, set backup-allow-clear, which is allowClear() in code");
     }
 

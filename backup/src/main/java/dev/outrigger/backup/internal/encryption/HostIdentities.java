@@ -1,56 +1,133 @@
 package dev.outrigger.backup.internal.encryption;
 
+import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.log.Log;
 import dev.outrigger.secrets.SecretValue;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Asks the host for its key file each time, so that keys can come and go without a restart. Safe for use by many threads. */
+/** Reads the private keys of a node each time, so that they can come and go without a restart. Safe for use by many threads. */
 public final class HostIdentities implements Supplier<Identities> {
 
     private static final Log LOG = Log.of("outrigger.backup");
+    private static final String SUPPLIER = "the supplier of decryptWith";
+    private static final int MAX_CAUSES = 10;
 
-    private final Supplier<SecretValue> keyFile;
+    private final Supplier<Identities> source;
+    private final boolean isFile;
+    private final AtomicReference<Status> last = new AtomicReference<>(Status.FINE);
 
-    /** The failure that was logged last. The status page asks every few seconds. */
-    private final AtomicReference<String> logged = new AtomicReference<>("");
+    /** The {@linkplain Identities#notes notes} and the {@linkplain Identities#fault fault} of one reading, without its keys. */
+    public record Status(List<String> notes, Optional<String> fault) {
 
-    public HostIdentities(Supplier<SecretValue> keyFile) {
-        this.keyFile = keyFile;
+        public static final Status FINE = new Status(List.of(), Optional.empty());
+
+        private static Status of(Identities identities) {
+            return new Status(identities.notes(), identities.fault());
+        }
     }
 
-    /** Returns the keys; none if the host has none now, or malformed ones. */
+    private HostIdentities(Supplier<Identities> source, boolean isFile) {
+        this.source = source;
+        this.isFile = isFile;
+    }
+
+    public static HostIdentities inFile(KeyFile file) {
+        TimedKeyReader reader = TimedKeyReader.repeating(file);
+        return new HostIdentities(() -> read(reader), true);
+    }
+
+    public static HostIdentities suppliedBy(Supplier<SecretValue> host) {
+        return new HostIdentities(() -> ask(host), false);
+    }
+
+    /** Returns the keys, or why there are none now. */
     @Override
     public Identities get() {
         try {
-            return require();
+            return atStart();
         } catch (IllegalArgumentException | IllegalStateException e) {
-            return none(String.valueOf(e.getMessage()));
+            return logged(Identities.unusable(String.valueOf(e.getMessage())));
         }
     }
 
     /**
-     * Does the same, but does not tolerate malformed keys.
+     * Returns the keys for the start of the node. A file never stops it, since only restores need the file.
      *
-     * @throws IllegalArgumentException if they are
+     * @throws IllegalArgumentException if the supplier of the host returns malformed keys
      */
-    public Identities require() {
-        String text;
-        try {
-            text = keyFile.get().reveal();
-        } catch (Exception e) { // Its message may quote what the host has read.
-            return none("the supplier of decryptWith has returned nothing, or thrown "
-                    + e.getClass().getName());
-        }
-        Identities identities = Identities.parse(text);
-        logged.set("");
-        return identities;
+    public Identities atStart() {
+        return logged(source.get());
     }
 
-    private Identities none(String reason) {
-        if (!logged.getAndSet(reason).equals(reason)) {
-            LOG.info("This node has no key to decrypt backups now: {}", reason);
+    /** Reads a file again. Asks a supplier again only after a fault, since it may call another service. */
+    public Status status() {
+        Status known = Objects.requireNonNull(last.get());
+        return isFile || known.fault().isPresent() ? Status.of(get()) : known;
+    }
+
+    private static Identities read(TimedKeyReader reader) {
+        try {
+            return Identities.parse(List.of(reader.read().text()));
+        } catch (FileNotFoundException e) {
+            return Identities.absent(String.valueOf(e.getMessage()));
+        } catch (IOException | UnusableFileException e) {
+            return Identities.unusable(String.valueOf(e.getMessage()));
         }
-        return Identities.NONE;
+    }
+
+    private static Identities ask(Supplier<SecretValue> host) {
+        String text;
+        try {
+            text = host.get().reveal();
+        } catch (Exception e) {
+            return afterFailure(e);
+        }
+        return Identities.parse(text);
+    }
+
+    /** A supplier throws to say that it has no key. Its message may quote what it has read, so only the types tell more. */
+    private static Identities afterFailure(Exception failure) {
+        Throwable cause = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .reduce(failure, (outer, inner) -> inner);
+        if (cause instanceof CharacterCodingException) {
+            return Identities.unusable("identity: " + SUPPLIER + " has read bytes of another encoding, such as UTF-16"
+                    + " (expected: a file saved as UTF-8)");
+        }
+        if (cause instanceof AccessDeniedException denied) {
+            return Identities.unusable("identity: " + SUPPLIER + " may not read " + denied.getFile()
+                    + " (expected: a file that this user may read)");
+        }
+        if (failure instanceof UnusableFileException && !(cause instanceof NoSuchFileException)) {
+            return Identities.unusable("identity: " + failure.getMessage()); // Never has any of the content.
+        }
+        return Identities.absent(SUPPLIER + " has returned nothing, or thrown "
+                + cause.getClass().getName());
+    }
+
+    /** Logs only changes, since the status page asks every few seconds. */
+    private Identities logged(Identities identities) {
+        Status now = Status.of(identities);
+        if (!now.equals(last.getAndSet(now))) {
+            now.fault().ifPresent(fault -> LOG.warn("This node cannot decrypt backups now: {}", fault));
+            for (String note : now.notes()) {
+                if (identities.recipients().isEmpty()) {
+                    LOG.info("This node has no key to decrypt backups now: {}", note);
+                } else {
+                    LOG.warn("{}", note);
+                }
+            }
+        }
+        return identities;
     }
 }

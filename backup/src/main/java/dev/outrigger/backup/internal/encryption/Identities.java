@@ -1,62 +1,60 @@
 package dev.outrigger.backup.internal.encryption;
 
 import java.io.InputStream;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The private keys with which files are decrypted. Immutable. Neither {@link #toString} nor an exception shows a key. */
 public final class Identities {
 
-    public static final Identities NONE = new Identities(Map.of());
-
-    private static final Pattern KEY = Pattern.compile("AGE-SECRET-KEY-1[02-9AC-HJ-NP-Z]{58}");
+    public static final Identities NONE = new Identities(Map.of(), List.of(), Optional.empty());
 
     private final Map<String, String> byRecipient;
+    private final List<String> notes;
+    private final Optional<String> fault;
 
-    private Identities(Map<String, String> byRecipient) {
+    Identities(Map<String, String> byRecipient, List<String> notes, Optional<String> fault) {
         this.byRecipient = Map.copyOf(byRecipient);
+        this.notes = List.copyOf(notes);
+        this.fault = fault;
     }
 
     /**
      * Parses the text of a key file, or of several.
      *
-     * @throws IllegalArgumentException if it has no key, or a line that is neither a key nor a comment
+     * @throws IllegalArgumentException if it has no X25519 key, or a line that is neither a key nor a comment
      */
     public static Identities parse(String text) {
-        Map<String, String> byRecipient = new HashMap<>();
-        for (String line : KeyLines.of(text)) {
-            String key = line.toUpperCase(Locale.ROOT);
-            if (!KEY.matcher(key).matches()) {
-                throw malformed(describe(key));
-            }
-            byRecipient.put(Age.recipientOf(key).orElseThrow(() -> malformed("a key with a typing error")), key);
-        }
-        if (byRecipient.isEmpty()) {
-            throw malformed("no key");
-        }
-        return new Identities(byRecipient);
+        return parse(List.of(new KeyText("identity", text)));
     }
 
-    private static String describe(String line) {
-        if (line.startsWith("AGE-ENCRYPTION.ORG/") || line.contains("AGE ENCRYPTED FILE")) {
-            return "a file that is itself encrypted, which 'age -d' opens";
-        }
-        if (line.startsWith("AGE1") || line.startsWith("PUBLIC KEY")) {
-            return "a public key";
-        }
-        return line.contains("PRIVATE KEY") || line.startsWith("AGE-PLUGIN-") || line.startsWith("AGE-SECRET-KEY-PQ-")
-                ? "a key of SSH, of a plugin or of another type than X25519"
-                : "a line that is no key";
+    /**
+     * Parses key files, and skips keys of other types.
+     *
+     * @throws dev.outrigger.file.UnusableFileException if a file is empty or has a line that is no key, or all keys are skipped
+     */
+    public static Identities parse(List<KeyText> texts) {
+        return TypedIdentities.parse(texts);
     }
 
-    private static IllegalArgumentException malformed(String found) {
-        return new IllegalArgumentException(
-                "identity: " + found + " (expected: lines AGE-SECRET-KEY-1..., as 'age-keygen' writes them)");
+    static Identities absent(String reason) {
+        return new Identities(Map.of(), List.of(reason), Optional.empty());
+    }
+
+    static Identities unusable(String fault) {
+        return new Identities(Map.of(), List.of(), Optional.of(fault));
+    }
+
+    /** Says which keys were skipped, or why none is there. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    /** Returns file and cause if keys are there, but cannot be used. */
+    public Optional<String> fault() {
+        return fault;
     }
 
     /** Returns the public keys of these private ones, sorted. */

@@ -5,9 +5,7 @@ import dev.outrigger.json.JsonWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -20,9 +18,10 @@ public record Recipients(List<String> keys) {
     public static final Recipients NONE = new Recipients(List.of());
 
     /** Each one adds 98 bytes and a key exchange to every file. */
-    private static final int MAX_KEYS = 16;
+    static final int MAX_KEYS = 16;
 
-    private static final Pattern KEY = Pattern.compile("age1[02-9ac-hj-np-z]{58}");
+    static final String EXPECTED = "the 62 characters age1... that 'age-keygen -y' prints";
+    static final Pattern KEY = Pattern.compile("age1[02-9ac-hj-np-z]{58}");
     private static final String FIELD = "recipients";
 
     /** @throws IllegalArgumentException if there are too many, or one is malformed; the message does not repeat it, since it may be a secret */
@@ -33,22 +32,9 @@ public record Recipients(List<String> keys) {
         }
         for (String key : keys) {
             if (!KEY.matcher(key).matches()) {
-                throw new IllegalArgumentException("recipient: " + describe(key)
-                        + " (expected: the 62 characters age1... that 'age-keygen -y' prints)");
+                throw new IllegalArgumentException("recipient: malformed (expected: " + EXPECTED + ")");
             }
         }
-    }
-
-    private static String describe(String malformed) {
-        if (malformed.contains("secret") || malformed.contains("private")) {
-            return "a private key";
-        }
-        if (malformed.startsWith("ssh-")) {
-            return "an SSH key";
-        }
-        return malformed.startsWith("age1") && malformed.lastIndexOf('1') > "age1".length()
-                ? "a key of a plugin or of another type than X25519, or a typing error"
-                : malformed.isEmpty() ? "none" : "another text of " + malformed.length() + " characters";
     }
 
     /**
@@ -58,16 +44,7 @@ public record Recipients(List<String> keys) {
      * @throws IllegalArgumentException if a key is malformed, or a text has none
      */
     public static Recipients parse(String... texts) {
-        List<String> keys = new ArrayList<>();
-        for (String text : texts.length == 0 ? List.of("") : List.of(texts)) {
-            List<String> lines = KeyLines.of(text);
-            // An empty variable must not cost a recipient unnoticed.
-            for (String line : lines.isEmpty() ? List.of("") : lines) {
-                String key = line.toLowerCase(Locale.ROOT).replaceFirst("^public key: *", "");
-                keys.addAll(key.startsWith("age1") ? List.of(key.split("[ ,]+")) : List.of(key));
-            }
-        }
-        return new Recipients(keys);
+        return TypedRecipients.parse(texts).usable();
     }
 
     /** Reads what {@link #write} has written. */

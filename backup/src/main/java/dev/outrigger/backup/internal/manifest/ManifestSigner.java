@@ -102,7 +102,7 @@ public class ManifestSigner {
             throw new BadManifestException(
                     Kind.UNSIGNED,
                     "the manifest is not signed (expected: signed with this host's key)."
-                            + " For a backup that is older than the key, the host can call acceptUnsigned()");
+                            + " For a backup that is older than the key, set backup-accept-unsigned, which is acceptUnsigned() in code");
         }
         byte[] found = signature.get().getBytes(US_ASCII);
         if (Stream.concat(key.stream(), alsoAccepted.stream())
@@ -110,7 +110,7 @@ public class ManifestSigner {
             throw new BadManifestException(
                     Kind.WRONG_SIGNATURE,
                     "the manifest's signature is wrong (expected: signed with this host's key)."
-                            + " For a backup of an earlier key, the host can call acceptSigningKey()");
+                            + " For a backup of an earlier key, set backup-accept-signing-key-file, which is acceptSigningKey() in code");
         }
     }
 

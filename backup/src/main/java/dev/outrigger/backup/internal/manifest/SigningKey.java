@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.manifest;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.outrigger.backup.internal.encryption.KeyFile;
+import dev.outrigger.file.UnusableFileException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -32,6 +34,19 @@ public final class SigningKey {
                     "signing key: " + secret.length + " bytes (expected: >= " + MIN_BYTES + ")");
         }
         return new SigningKey(new SecretKeySpec(secret, ALGORITHM));
+    }
+
+    /**
+     * Returns the key that all bytes of a file are.
+     *
+     * @throws UnusableFileException if they are too few
+     */
+    public static SigningKey in(KeyFile.Content file) {
+        try {
+            return of(file.bytes());
+        } catch (IllegalArgumentException e) {
+            throw new UnusableFileException(file.name() + ": " + e.getMessage(), e);
+        }
     }
 
     /** Signs the first bytes of a document. Returns 64 hexadecimal digits. */

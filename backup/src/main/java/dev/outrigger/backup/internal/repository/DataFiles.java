@@ -24,6 +24,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,11 +68,17 @@ public final class DataFiles {
     }
 
     private String describeMissingKey(Recipients recipients) {
-        List<String> own = identities(recipients).recipients();
+        Identities keys = identities(recipients);
+        if (keys.fault().isPresent()) {
+            return keys.fault().get() + ". Until that is corrected, this node cannot restore or rehearse the backup,"
+                    + " which needs the private key of " + String.join(" or ", recipients.keys());
+        }
+        List<String> own = keys.recipients();
         return "identity: " + (own.isEmpty() ? "none" : "only that of " + String.join(", ", own))
                 + " (expected: the private key of " + String.join(" or ", recipients.keys())
                 + ", to which the backup is encrypted). This node cannot restore or rehearse it."
-                + " Give the node such a key, which is BackupsBuilder.decryptWith() in code";
+                + " Give the node such a key in its backup-identity-file, which is identityFile() or decryptWith() in code"
+                + keys.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
     }
 
     private synchronized Identities identities(Recipients needed) {

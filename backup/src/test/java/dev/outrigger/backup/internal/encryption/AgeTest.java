@@ -124,7 +124,7 @@ class AgeTest {
                         key.substring(0, 73) + (key.endsWith("Q") ? "P" : "Q"),
                         "a key with a typing error",
                         key.substring(0, 70),
-                        "a line that is no key",
+                        "a key with a typing error: it has 70 characters in place of 74",
                         ONLINE.recipient(),
                         "a public key",
                         "-----BEGIN AGE ENCRYPTED FILE-----",

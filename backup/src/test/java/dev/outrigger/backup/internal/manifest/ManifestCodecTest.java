@@ -18,7 +18,7 @@ class ManifestCodecTest {
     private static final ManifestCodec CODEC = new ManifestCodec(ManifestSigner.NONE);
     private static final ManifestCodec SIGNING = new ManifestCodec(SampleDocuments.SIGNER);
     private static final String UNSIGNED =
-            "the manifest is not signed (expected: signed with this host's key). For a backup that is older than the key, the host can call acceptUnsigned()";
+            "the manifest is not signed (expected: signed with this host's key). For a backup that is older than the key, set backup-accept-unsigned, which is acceptUnsigned() in code";
     private static final String WRONG = "the manifest's signature is wrong (expected: signed with this host's key)";
 
     private static String text(byte[] document) {

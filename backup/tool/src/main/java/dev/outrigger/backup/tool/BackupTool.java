@@ -1,6 +1,5 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.encryption.Identities;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.version.OutriggerVersion;
 import java.io.IOException;
@@ -41,20 +40,21 @@ public final class BackupTool {
     private boolean json;
 
     @Option(
-            names = KeyFile.OPTION,
+            names = KeyArguments.SIGNING_KEY,
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
             description = "Checks signatures with the key in this file. Each byte counts, also a line end."
-                    + " Repeat it for earlier keys.")
+                    + " Repeat it for earlier keys. The file - is the standard input.")
     void addKeyFiles(List<String> files) {
         keyFiles.addAll(files);
     }
 
     @Option(
-            names = IdentityFiles.OPTION,
+            names = KeyArguments.IDENTITY,
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Decrypts with the private keys in this file, as age-keygen writes it. May be repeated.")
+            description = "Decrypts with the private keys in this file, as age-keygen writes it. May be repeated."
+                    + " The file - is the standard input.")
     void addIdentityFiles(List<String> files) {
         identityFiles.addAll(files);
     }
@@ -106,7 +106,7 @@ public final class BackupTool {
         Optional<ToolException> failure = Optional.empty();
         Optional<CommandLine> command = Optional.empty();
         try {
-            IdentityFiles.refuseKeysAmong(invocation.arguments());
+            KeyArguments.refuseKeysAmong(invocation.arguments());
             command = Optional.of(tool.parse(invocation.arguments()));
         } catch (ParameterException | ToolException e) {
             tool.json = invocation.arguments().contains("--json");
@@ -167,12 +167,12 @@ public final class BackupTool {
         } else if (!help && line.getCommand() instanceof LocationCommand command) {
             TypedPaths paths = new TypedPaths(invocation);
             Location location = paths.location(command.location());
-            List<KeyFile> keys = KeyFile.read(List.copyOf(keyFiles), paths);
-            Identities identities = IdentityFiles.read(List.copyOf(identityFiles), paths);
+            KeyArguments keys = KeyArguments.read(keyFiles, identityFiles, invocation);
+            keys.identities().notes().forEach(note -> output.note(note + "."));
             output.fields(fields -> fields.field("location", location.toString()));
             try (ReadOnlyStores stores = new ReadOnlyStores(
                     Optional.ofNullable(endpoint), Optional.ofNullable(region), invocation.variables())) {
-                OpenLocation at = new OpenLocation(stores, location, keys, identities, output);
+                OpenLocation at = new OpenLocation(stores, location, keys.signingKeys(), keys.identities(), output);
                 at.requireExists();
                 command.run(at, output, invocation);
             }

@@ -8,6 +8,7 @@ import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ record Invocation(
         List<String> arguments,
         Map<String, String> variables,
         Path directory,
+        InputStream in,
         OutputStream out,
         PrintStream err,
         boolean terminal) {
@@ -39,6 +41,7 @@ record Invocation(
                 recover(List.of(arguments)),
                 System.getenv(),
                 workingDirectory(),
+                System.in,
                 new FileOutputStream(FileDescriptor.out),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8),
                 !"dumb".equals(System.getenv("TERM")) && errorsGoToTerminal());

@@ -73,7 +73,8 @@ final class ListCommand extends LocationCommand {
             printTable(output, rows);
             output.note("No data was read: the state is what nodes have recorded. The command verify reads a backup.");
             if (!at.hasKey()) {
-                output.note("Signatures were not checked: give " + KeyFile.OPTION + " if the backups are signed.");
+                output.note("Signatures were not checked: give " + KeyArguments.SIGNING_KEY
+                        + " if the backups are signed.");
             }
         }
         noteOthers(output, all, rows);

@@ -28,11 +28,12 @@ final class OpenLocation {
 
     private final ReadOnlyStores stores;
     private final Location location;
-    private final List<KeyFile> keys;
+    private final List<SigningKeyFile> keys;
     private final Identities identities;
     private final Output output;
 
-    OpenLocation(ReadOnlyStores stores, Location location, List<KeyFile> keys, Identities identities, Output output) {
+    OpenLocation(
+            ReadOnlyStores stores, Location location, List<SigningKeyFile> keys, Identities identities, Output output) {
         this.stores = stores;
         this.location = location;
         this.keys = keys;
@@ -88,14 +89,14 @@ final class OpenLocation {
                     : "not given";
             throw new ToolException(
                     ExitCode.KEY_MISSING,
-                    "backup " + backup.id().clientId() + " is encrypted. " + IdentityFiles.OPTION + ": " + given
+                    "backup " + backup.id().clientId() + " is encrypted. " + KeyArguments.IDENTITY + ": " + given
                             + " (expected: a file with " + Wording.privateKey(backup.recipients()) + ")");
         }
     }
 
     /** Returns the repository, which accepts only what one of the keys has signed if there are any. */
     BackupRepository repository() throws IOException {
-        List<SigningKey> accepted = keys.stream().map(KeyFile::key).toList();
+        List<SigningKey> accepted = keys.stream().map(SigningKeyFile::key).toList();
         return hasKey() ? repository(ManifestSigner.with(accepted.get(0)).accepting(accepted)) : withoutKey();
     }
 
@@ -138,7 +139,8 @@ final class OpenLocation {
         output.note(
                 hasKey()
                         ? "The signature is valid."
-                        : "The signature was not checked: give " + KeyFile.OPTION + " if the backup is signed.");
+                        : "The signature was not checked: give " + KeyArguments.SIGNING_KEY
+                                + " if the backup is signed.");
         return manifest;
     }
 
@@ -194,7 +196,7 @@ final class OpenLocation {
             case UNSIGNED ->
                 new ToolException(
                         ExitCode.SIGNATURE,
-                        backup + " is not signed. If it is older than the key, leave out " + KeyFile.OPTION);
+                        backup + " is not signed. If it is older than the key, leave out " + KeyArguments.SIGNING_KEY);
             case WRONG_SIGNATURE ->
                 new ToolException(
                         ExitCode.SIGNATURE,
@@ -207,12 +209,12 @@ final class OpenLocation {
             for (Map.Entry<String, SigningKey> other :
                     keys.get(i).withOtherLineEnds().entrySet()) {
                 if (hasSigned(other.getValue(), id)) {
-                    return "It fits " + KeyFile.name("the key", i, keys.size()) + " " + other.getKey()
+                    return "It fits " + KeyArguments.name("the key", i, keys.size()) + " " + other.getKey()
                             + ". Correct the file: each byte counts, also for a node";
                 }
             }
         }
-        return "It was signed with another key, or its manifest was changed. Without " + KeyFile.OPTION
+        return "It was signed with another key, or its manifest was changed. Without " + KeyArguments.SIGNING_KEY
                 + " the tool reads it, and checks only that the files fit the manifest";
     }
 

@@ -35,7 +35,7 @@ final class VerifyCommand extends LocationCommand {
         reading.inParallel(PartReceiver.NONE, invocation);
         if (!unpacks) {
             output.note("Nothing was decrypted, so this does not show that the backup can be restored. For that, give "
-                    + IdentityFiles.OPTION + " with " + Wording.privateKey(backup.recipients()) + ".");
+                    + KeyArguments.IDENTITY + " with " + Wording.privateKey(backup.recipients()) + ".");
         }
         output.note("The result is not stored, so no node and no list shows it.");
         reading.requireIntact(output);

@@ -9,6 +9,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -137,8 +138,14 @@ class CommandLineTest extends ToolTestBase {
     private Run printTo(OutputStream out) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         List<String> arguments = List.of("show", "backups", "b1", "--files");
-        int code = BackupTool.run(
-                new Invocation(arguments, Map.of(), home, out, new PrintStream(err, true, UTF_8), false));
+        int code = BackupTool.run(new Invocation(
+                arguments,
+                Map.of(),
+                home,
+                InputStream.nullInputStream(),
+                out,
+                new PrintStream(err, true, UTF_8),
+                false));
         return new Run(code, "", err.toString(UTF_8));
     }
 

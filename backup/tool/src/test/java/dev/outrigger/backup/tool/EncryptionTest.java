@@ -95,6 +95,28 @@ class EncryptionTest extends ToolTestBase {
     }
 
     @Test
+    void keysOfOtherTypesAreSkippedWithANote() throws Exception {
+        Files.writeString(home.resolve("first"), FIRST.fileText() + "AGE-SECRET-KEY-PQ-1QQQQ");
+        Files.writeString(home.resolve("second"), "AGE-PLUGIN-YUBIKEY-1QQQQ");
+
+        assertThat(run("verify backups b1 --identity-file second" + WITH_KEY)
+                        .succeeded()
+                        .out())
+                .contains("is intact", home.resolve("first").toString(), "skipped: line 4", "skipped: line 1")
+                .doesNotContain("QQQQ");
+        run("verify backups b1 --identity-file second").failed(ExitCode.USAGE, "another type", "line 1");
+    }
+
+    @Test
+    void aHyphenIsTheStandardInput() {
+        Run run = Run.withInput(home, FIRST.fileText(), "verify", "backups", "b1", "--identity-file", "-");
+
+        assertThat(run.succeeded().out()).contains("is intact");
+        run("list backups --signing-key-file -").failed(ExitCode.USAGE, "standard input", "0 bytes");
+        run("list backups --signing-key-file - --identity-file -").failed(ExitCode.USAGE, "both read");
+    }
+
+    @Test
     void aKeyFileIsReadAsEditorsAndShellsSaveIt() throws Exception {
         String windows = "\uFEFF" + FIRST.fileText().replace("\n", "\r\n");
         for (byte[] file : List.of(

@@ -17,6 +17,7 @@ import dev.outrigger.testing.AgeKey;
 import dev.outrigger.testing.ReleasedFacts;
 import dev.outrigger.testing.TarArchives;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -124,7 +125,8 @@ class ReleasedCommandLineTest extends ToolTestBase {
         OutputStream closed = OutputStream.nullOutputStream();
         closed.close();
         PrintStream err = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
-        return BackupTool.run(new Invocation(List.of("list", "backups"), Map.of(), home, closed, err, false));
+        return BackupTool.run(new Invocation(
+                List.of("list", "backups"), Map.of(), home, InputStream.nullInputStream(), closed, err, false));
     }
 
     /** Runs the tool on the backups as a bucket with Object Lock, which does not return one object. */

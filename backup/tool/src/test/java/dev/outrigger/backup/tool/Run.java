@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,10 +22,25 @@ record Run(int code, String out, String err) {
     }
 
     static Run in(Path directory, Map<String, String> variables, boolean terminal, String... arguments) {
+        return run(directory, variables, terminal, "", arguments);
+    }
+
+    static Run withInput(Path directory, String input, String... arguments) {
+        return run(directory, Map.of(), false, input, arguments);
+    }
+
+    private static Run run(
+            Path directory, Map<String, String> variables, boolean terminal, String input, String[] arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int code = BackupTool.run(new Invocation(
-                List.of(arguments), variables, directory, out, new PrintStream(err, true, UTF_8), terminal));
+                List.of(arguments),
+                variables,
+                directory,
+                new ByteArrayInputStream(input.getBytes(UTF_8)),
+                out,
+                new PrintStream(err, true, UTF_8),
+                terminal));
         return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
     }
 

@@ -77,9 +77,10 @@ public record BackupOptions(
     /**
      * Reads the options that belong here from a command line.
      *
+     * @param settings of the operator, which the caller also passes to the builder
      * @throws UsageException if an option has an invalid value
      */
-    public static BackupOptions parse(CommandLine line) throws UsageException {
+    public static BackupOptions parse(CommandLine line, Settings settings) throws UsageException {
         List<String> roots = new ArrayList<>();
         for (String root : line.strings("--backup-root")) {
             roots.add(parseRoot(root));
@@ -87,14 +88,14 @@ public record BackupOptions(
         Duration interval = line.duration("--backup-minutes", ChronoUnit.MINUTES, MAX_MINUTES);
         Duration proofInterval = line.duration("--prove-minutes", ChronoUnit.MINUTES, MAX_MINUTES);
         return new BackupOptions(
-                roots,
+                rootsInUse(roots, settings),
                 parseEndpoint(line.string("--s3-endpoint")),
                 line.string("--s3-region"),
                 interval,
                 line.numberBetween("--backup-keep", 1, MAX_KEPT).orElse(DEFAULT.kept),
                 parseSeriesLength(line, interval),
                 proofInterval,
-                KeyOptions.parse(line, !proofInterval.isZero()));
+                KeyOptions.parse(line, settings, !proofInterval.isZero()));
     }
 
     private static String parseRoot(String root) throws UsageException {
@@ -112,13 +113,19 @@ public record BackupOptions(
         }
     }
 
-    /** Returns a copy with the roots of some settings, if they have any. */
-    BackupOptions with(Settings settings) {
-        List<String> listed = new ArrayList<>();
-        settings.ifListed(Setting.BACKUP_ROOTS, listed::addAll);
-        return listed.isEmpty()
-                ? this
-                : new BackupOptions(listed, s3Endpoint, s3Region, interval, kept, seriesLength, proofInterval, keys);
+    /** The operator's roots replace those of the options. Without any, the operator's location replaces the default root. */
+    private static List<String> rootsInUse(List<String> ofOptions, Settings settings) {
+        List<String> roots = new ArrayList<>();
+        settings.ifListed(Setting.BACKUP_ROOTS, roots::addAll);
+        if (roots.isEmpty()) {
+            roots.addAll(ofOptions);
+        }
+        if (roots.isEmpty()) {
+            settings.ifSet(
+                    Setting.BACKUP_LOCATION,
+                    text -> roots.add(BackupPolicy.at(text).location()));
+        }
+        return roots;
     }
 
     private static OptionalInt parseSeriesLength(CommandLine line, Duration interval) throws UsageException {
@@ -144,7 +151,7 @@ public record BackupOptions(
      * @param data the data directory of the node
      * @param secrets the store of the S3 keys; without it the AWS SDK looks for them in its default places
      * @throws IllegalArgumentException if a location, a key or the endpoint is invalid
-     * @throws IOException if the directory for backups cannot be created, or a signing key cannot be read
+     * @throws IOException if the directory for backups cannot be created
      */
     public void applyTo(BackupsBuilder builder, Path data, Optional<? extends SecretStore> secrets) throws IOException {
         builder.s3(s3Settings(secrets));

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param backups the allowed locations of backups
  * @param keystorePassword a file with the password of the node's keystore
  * @param drainDelay how long the node continues to serve requests after it is told to stop
- * @param settings settings of the sidecar that replace the options
+ * @param settings settings of the sidecar and of backups that replace the options
  */
 public record Options(
         ListenAddresses listeners,
@@ -77,7 +77,7 @@ public record Options(
               --drain-seconds N     how long to serve requests after being told to stop: 30, 30s or PT30S (default: 0)
               --help                print this text
 
-            Variables such as OUTRIGGER_PORT replace options of the sidecar: docs/reference/settings.md lists them.
+            Variables such as OUTRIGGER_PORT and OUTRIGGER_BACKUP_AT replace options: see docs/reference/operator-settings.md.
             """;
 
     /** The defaults. */
@@ -119,7 +119,7 @@ public record Options(
                 ListenAddresses.parse(line),
                 line.path("--data", DEFAULT.data),
                 SidecarAccess.parse(line),
-                BackupOptions.parse(line).with(settings),
+                BackupOptions.parse(line, settings),
                 line.path("--keystore-password-file"),
                 line.duration("--drain-seconds", ChronoUnit.SECONDS, 3600),
                 settings);

@@ -5,9 +5,11 @@ import static dev.outrigger.testing.AgeKey.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.AgeKey;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,7 @@ class EncryptingNodeTest {
     @Test
     void thePrivateKeyIsNeededOnlyForTheRestoreAndEarlierKeysStillWork() throws IOException {
         try (NodeProcess node = start("old", FIRST, "old")) {
-            assertThat(node.log()).contains("--backup-identity-file: " + identity + " is no file");
+            assertThat(node.log()).contains("identity file: " + identity + ": No such file");
             assertThat(ask(node, "SET greeting hello")).isEqualTo("+OK");
             assertThat(node.post("/api/v1/backup", request("")).statusCode()).isEqualTo(200);
             assertThat(root.toFile().list()).anyMatch(name -> name.endsWith(".tar.zst.age"));
@@ -76,6 +78,25 @@ class EncryptingNodeTest {
             assertThat(NodeJobs.awaitEnd(node, NodeJobs.json(restore(node)).string("job_id"))
                             .state())
                     .isEqualTo("completed");
+        }
+    }
+
+    @Test
+    void variablesAloneEncryptBackupsAndTheStatusNamesAWrongFile() throws IOException {
+        try (RandomAccessFile largerThanTheHeap = new RandomAccessFile(identity.toFile(), "rw")) {
+            largerThanTheHeap.setLength(300_000_000);
+        }
+        try (NodeProcess node = NodeProcess.startWith(
+                directory,
+                "OUTRIGGER_BACKUP_LOCATION=" + root,
+                "OUTRIGGER_BACKUP_SIGNING_KEY_FILE=" + directory.resolve("new"),
+                "OUTRIGGER_BACKUP_RECIPIENTS_FILE=" + Files.writeString(directory.resolve("public"), FIRST.recipient()),
+                "OUTRIGGER_BACKUP_IDENTITY_FILE=" + identity)) {
+            assertThat(node.post("/api/v1/backup", request("")).statusCode()).isEqualTo(200);
+
+            assertThat(restore(node).body()).contains(identity + ": too long", FIRST.recipient());
+            await().untilAsserted(
+                            () -> assertThat(node.get("/api/v1/status").body()).contains(identity + ": too long"));
         }
     }
 

@@ -30,6 +30,7 @@ final class EquippedNode {
                 "--port=0",
                 "--ops-port=0",
                 "--data=" + directory.resolve("data"),
+                "--backup-identity-file=" + directory.resolve("identity"),
                 "--token-file=" + Files.writeString(directory.resolve("token"), AdminClient.TOKEN),
                 "--keystore-password-file=" + Files.writeString(directory.resolve("password"), "password"));
         return new Node(

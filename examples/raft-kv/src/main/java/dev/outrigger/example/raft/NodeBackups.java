@@ -43,6 +43,6 @@ final class NodeBackups {
                 .startedByHost();
         // All nodes must use the same location, so it is beside their data directories and not in one of them.
         options.backups().applyTo(builder, options.data().toAbsolutePath(), Optional.empty());
-        return builder.open();
+        return builder.settings(options.settings()).open();
     }
 }

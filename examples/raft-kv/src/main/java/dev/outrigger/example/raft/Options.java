@@ -7,12 +7,16 @@ import dev.outrigger.example.kv.CommandLine;
 import dev.outrigger.example.kv.SidecarAccess;
 import dev.outrigger.example.kv.UsageException;
 import dev.outrigger.example.raft.engine.MemberAddress;
+import dev.outrigger.settings.Setting;
+import dev.outrigger.settings.Settings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The configuration of the nodes.
@@ -26,6 +30,7 @@ import java.util.Optional;
  * @param peers how the nodes call each other's sidecars
  * @param backups the allowed locations of backups; by default the directory {@code backups} beside the data of the nodes
  * @param drainDelay how long a node continues to serve requests after it is told to stop
+ * @param settings settings of backups that replace the options; those of the sidecar are ignored
  */
 public record Options(
         String clusterName,
@@ -36,7 +41,8 @@ public record Options(
         SidecarAccess access,
         PeerOptions peers,
         BackupOptions backups,
-        Duration drainDelay) {
+        Duration drainDelay,
+        Settings settings) {
 
     /** The output of {@code --help}. */
     public static final String HELP = """
@@ -84,6 +90,8 @@ public record Options(
               --s3-region REGION    region of the buckets (default: AWS_REGION, or us-east-1)
               --drain-seconds N     how long to serve requests after being told to stop: 30, 30s or PT30S (default: 0)
               --help                print this text
+
+            Variables such as OUTRIGGER_BACKUP_AT replace options of backups: see docs/reference/operator-settings.md.
             """;
 
     /** The defaults. */
@@ -96,7 +104,8 @@ public record Options(
             SidecarAccess.OPEN,
             PeerOptions.DEFAULT,
             BackupOptions.DEFAULT,
-            Duration.ZERO);
+            Duration.ZERO,
+            Settings.of(Map.of()));
 
     /**
      * @throws IllegalArgumentException if the node is not in the layout, {@code join} is set without a node, the sidecars require a token
@@ -109,6 +118,7 @@ public record Options(
         requireNonNull(access, "access");
         requireNonNull(peers, "peers");
         requireNonNull(backups, "backups");
+        requireNonNull(settings, "settings");
         if (access.requiresAuthentication()
                 && access.token().isEmpty()
                 && peers.tokenFile().isEmpty()) {
@@ -132,6 +142,11 @@ public record Options(
      * @throws UsageException if an option is unknown, given twice, without a value, or has an invalid value
      */
     public static Options parse(String... arguments) throws UsageException {
+        return parse(DEFAULT.settings, arguments);
+    }
+
+    /** Parses a command line, and adds settings that replace its options. */
+    static Options parse(Settings settings, String... arguments) throws UsageException {
         CommandLine line = CommandLine.parse(arguments);
         Optional<String> cluster = line.string("--cluster");
         Options options;
@@ -144,8 +159,9 @@ public record Options(
                     line.path("--data", DEFAULT.data),
                     SidecarAccess.parse(line),
                     PeerOptions.parse(line),
-                    BackupOptions.parse(line),
-                    line.duration("--drain-seconds", ChronoUnit.SECONDS, 3600));
+                    BackupOptions.parse(line, settings),
+                    line.duration("--drain-seconds", ChronoUnit.SECONDS, 3600),
+                    settings);
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
@@ -169,7 +185,9 @@ public record Options(
 
     /** Returns whether backups are configured that must fail: the nodes ask each other for their parts, with a route that writes. */
     boolean backupsLackToken() {
-        return !backups.equals(BackupOptions.DEFAULT)
+        boolean isScheduled = Stream.of(Setting.BACKUP_AT, Setting.BACKUP_EVERY)
+                .anyMatch(setting -> settings.value(setting).isPresent());
+        return (isScheduled || !backups.equals(BackupOptions.DEFAULT))
                 && !layout.members().stream().allMatch(member -> allowsWriteRoutes(member, access));
     }
 }

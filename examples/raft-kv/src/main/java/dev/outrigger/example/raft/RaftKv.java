@@ -3,6 +3,7 @@ package dev.outrigger.example.raft;
 import dev.outrigger.example.kv.UsageException;
 import dev.outrigger.example.kv.store.StoreException;
 import dev.outrigger.netty.SidecarStartException;
+import dev.outrigger.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class RaftKv {
             return;
         }
         try {
-            Options options = Options.parse(arguments);
+            Options options = Options.parse(Settings.fromEnvironment(System.getenv()), arguments);
             configureLogging(options.node().map(options.data()::resolve).orElse(options.data()));
             new RaftKv(options).run();
         } catch (UsageException

@@ -8,9 +8,11 @@ import dev.outrigger.example.kv.KeyOptions;
 import dev.outrigger.example.kv.SidecarAccess;
 import dev.outrigger.example.kv.UsageException;
 import dev.outrigger.example.raft.engine.MemberAddress;
+import dev.outrigger.settings.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,8 @@ class OptionsTest {
                         SidecarAccess.OPEN,
                         PeerOptions.DEFAULT,
                         BackupOptions.DEFAULT,
-                        Duration.ZERO));
+                        Duration.ZERO,
+                        Options.DEFAULT.settings()));
         assertThat(options.localNodes()).extracting(MemberAddress::id).containsExactly("n1", "n2", "n3");
     }
 
@@ -80,8 +83,24 @@ class OptionsTest {
                                         List.of(),
                                         false,
                                         Optional.empty())),
-                        Duration.ofSeconds(16)));
+                        Duration.ofSeconds(16),
+                        Options.DEFAULT.settings()));
         assertThat(options.localNodes()).extracting(MemberAddress::id).containsExactly("b");
+    }
+
+    @Test
+    void theOperatorsSettingsCompleteTheOptions() throws UsageException {
+        Settings settings = Settings.of(Map.of(
+                "backup-location", "s3://bucket/p", "backup-signing-key-file", "k", "backup-identity-file", "i"));
+
+        Options options = Options.parse(settings, "--backup-recipient=age1x", "--prove-minutes=5");
+
+        assertThat(options.settings()).isSameAs(settings);
+        assertThat(options.backups().roots()).containsExactly("s3://bucket/p");
+        assertThat(Options.parse(settings, "--backup-root=s3://bucket/q")
+                        .backups()
+                        .roots())
+                .containsExactly("s3://bucket/q");
     }
 
     @Test

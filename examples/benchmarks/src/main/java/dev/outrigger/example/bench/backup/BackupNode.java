@@ -8,7 +8,6 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
-import dev.outrigger.secrets.SecretValue;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -49,10 +48,9 @@ public final class BackupNode {
             builder.policy(BackupPolicy.at(location).keepLast(2 * SERIES_LENGTH).incremental(SERIES_LENGTH));
         }
         if (words.size() > 6) {
-            SecretValue identity = SecretValue.of(Files.readString(Path.of(words.get(7))));
             builder.signingKey("the key of a benchmark".getBytes(US_ASCII))
                     .encryptTo(words.get(6))
-                    .decryptWith(() -> identity);
+                    .identityFile(Path.of(words.get(7)));
         }
         try (Backups backups = builder.open();
                 OpsSidecar sidecar = OpsSidecar.builder("load")
