@@ -150,14 +150,18 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Applies settings from a map, a file or the environment, so that an operator can change the roots and the object
-     * store without a new build of the host.
+     * Applies settings from a map, a file or the environment, so that an operator can change roots, object store,
+     * policy and keys without a new build of the host.
      *
      * <p>Default: no such settings are read.
      *
-     * <p>Each setting replaces what the host has set before this call, so call this method last to let the operator
-     * win. A later {@link #s3(S3Settings)} keeps those of the operator's values that it does not set itself. Settings
-     * of the sidecar are ignored here.
+     * <p>The settings of the policy and of keys apply at {@link #open()}, whatever the order of the calls. They change
+     * the {@link #policy} of the host, or make one. If the host has several, {@link #open()} throws an
+     * {@link IllegalArgumentException} for any setting of the policy other than {@code backup-paused}.
+     *
+     * <p>Each other setting replaces what the host has set before this call, so call this method last to let the
+     * operator win. A later {@link #s3(S3Settings)} keeps those of the operator's values that it does not set itself.
+     * Settings of the sidecar are ignored here.
      *
      * @throws IllegalArgumentException if a value is blank or not valid, or if the result has both a KMS key and the
      *     encryption {@code AES256}

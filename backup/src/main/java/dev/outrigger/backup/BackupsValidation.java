@@ -8,6 +8,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.log.Log;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Checks what no single setter of a {@link BackupsBuilder} can: whether its settings fit together. */
@@ -31,7 +32,7 @@ final class BackupsValidation {
             throw new IllegalArgumentException("writer: none (expected: the name of the cluster)");
         }
         settings.writer(); // A node id can be too long for the name of a writer.
-        settings.keys.check(settings.policies.policies());
+        settings.keys.check(settings.policies.paused() ? List.of() : settings.policies.policies());
         for (BackupPolicy policy : settings.policies.policies()) {
             Location location = Location.parse(policy.location());
             if (settings.roots.stream().noneMatch(root -> root.contains(location))) {

@@ -109,7 +109,8 @@ public enum Setting {
     boolean hasParts() {
         return expected.contains("commas")
                 || expected.contains("cron")
-                || this == BACKUP_LOCATION || this == BACKUP_KEEP_FOR;
+                || this == BACKUP_LOCATION
+                || this == BACKUP_KEEP_FOR;
     }
 
     /** Returns the name in maps and files. */

@@ -50,28 +50,8 @@ public final class CalendarSchedule implements Schedule {
     }
 
     @Override
-    public long runsIn(Duration duration, Instant end) {
-        Instant start = end.minus(duration);
-        return dayOf(start)
-                .datesUntil(dayOf(end).plusDays(1))
-                .filter(cron::includes)
-                .mapToLong(day -> runsOn(day, start, end))
-                .sum();
-    }
-
-    /** Does not walk through an ordinary day, since a hundred years can have fifty million runs. */
-    private long runsOn(LocalDate day, Instant start, Instant end) {
-        Instant morning = day.atStartOfDay(zone).toInstant();
-        Instant night = day.plusDays(1).atStartOfDay(zone).toInstant();
-        if (morning.isAfter(start)
-                && night.isBefore(end)
-                && Duration.between(morning, night).equals(Duration.ofDays(1))) {
-            return cron.times().size();
-        }
-        return timesOf(day)
-                .filter(time -> time.isAfter(start) && !time.isAfter(end))
-                .distinct()
-                .count();
+    public long runsIn(Duration duration) {
+        return MostRuns.in(duration, cron);
     }
 
     @Override

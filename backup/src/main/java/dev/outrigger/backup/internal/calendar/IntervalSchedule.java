@@ -23,7 +23,7 @@ public record IntervalSchedule(Duration interval) implements Schedule {
     }
 
     @Override
-    public long runsIn(Duration duration, Instant end) {
+    public long runsIn(Duration duration) {
         long whole = duration.dividedBy(interval);
         return interval.multipliedBy(whole).equals(duration) ? whole : whole + 1;
     }

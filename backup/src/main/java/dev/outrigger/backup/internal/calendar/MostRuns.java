@@ -9,7 +9,7 @@ import java.util.Arrays;
  * Counts the most runs that a cron expression plans in a duration, wherever that begins. So the number depends on no clock. Each day has
  * 24 hours here. Stateless.
  */
-public final class MostRuns {
+final class MostRuns {
 
     private static final LocalDate FIRST_DAY = LocalDate.of(2001, 1, 1);
 
@@ -21,7 +21,7 @@ public final class MostRuns {
     private MostRuns() {}
 
     /** Returns at least 1 for a duration from a second to a hundred years. */
-    public static long in(Duration duration, CronExpression cron) {
+    static long in(Duration duration, CronExpression cron) {
         int days = Math.toIntExact(duration.toDays());
         long rest = duration.minusDays(days).toNanos();
         long[] times = cron.times().stream().mapToLong(LocalTime::toNanoOfDay).toArray();

@@ -26,8 +26,8 @@ public sealed interface Schedule permits IntervalSchedule, CalendarSchedule {
     /** Tells whether runs wait for a time of the wall clock. Otherwise they wait for time to pass, whatever that clock shows. */
     boolean followsWallClock();
 
-    /** Returns how many runs are planned in a duration that ends at a time, that time included. */
-    long runsIn(Duration duration, Instant end);
+    /** Returns the most runs that are planned in a duration. It does not count back from now, since a wrong clock could point into a gap. */
+    long runsIn(Duration duration);
 
     /** Returns words such as {@code every 6h} or {@code at 02:00 (UTC)}. */
     String describe();

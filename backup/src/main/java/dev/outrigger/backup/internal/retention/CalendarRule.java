@@ -67,7 +67,7 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone) {
                 // The newest period may have just begun, and the oldest keeps its last backup.
                 int between = Math.min(count - 2, MAX_ESTIMATED_PERIODS);
                 reach = Math.max(
-                        reach, 2 + schedule.get().runsIn(unit.shortest().multipliedBy(between), Instant.EPOCH));
+                        reach, 2 + schedule.get().runsIn(unit.shortest().multipliedBy(between)));
             }
         }
         return reach;

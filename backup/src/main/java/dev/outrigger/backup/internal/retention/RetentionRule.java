@@ -1,12 +1,9 @@
 package dev.outrigger.backup.internal.retention;
 
-import dev.outrigger.backup.internal.calendar.CronExpression;
-import dev.outrigger.backup.internal.calendar.MostRuns;
 import dev.outrigger.backup.internal.calendar.Schedule;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.spi.BackupPolicy;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -44,7 +41,8 @@ public record RetentionRule(
         if (policy.keepLast().isEmpty() && policy.keepFor().isEmpty() && calendar.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Long> planned = policy.keepFor().flatMap(duration -> plannedRuns(policy, duration));
+        Optional<Long> planned =
+                policy.keepFor().flatMap(duration -> schedule(policy).map(runs -> runs.runsIn(duration)));
         if (policy.keepFor().isPresent()
                 && planned.isEmpty()
                 && policy.keepLast().isEmpty()) {
@@ -60,14 +58,6 @@ public record RetentionRule(
     public long reach(BackupPolicy policy) {
         return Math.max(
                 newerBackups, calendar.map(rule -> rule.reach(schedule(policy))).orElse(0L));
-    }
-
-    /** Does not count back from now: a wrong clock could point into a gap of the schedule, where nothing is planned. */
-    private static Optional<Long> plannedRuns(BackupPolicy policy, Duration duration) {
-        return policy.times()
-                .backups()
-                .map(times -> MostRuns.in(duration, CronExpression.parse(times)))
-                .or(() -> schedule(policy).map(interval -> interval.runsIn(duration, Instant.EPOCH)));
     }
 
     private static Optional<Schedule> schedule(BackupPolicy policy) {

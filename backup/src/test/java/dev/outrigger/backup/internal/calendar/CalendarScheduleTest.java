@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.calendar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +36,6 @@ class CalendarScheduleTest {
         assertThat(schedule.next(utc(after))).isEqualTo(utc(first));
         assertThat(schedule.next(utc(first))).isEqualTo(utc(second));
         assertThat(schedule.earliestLastRun(utc(second).minusMillis(1))).isEqualTo(utc(first));
-        assertThat(schedule.runsIn(Duration.between(utc(after), utc(second)), utc(second)))
-                .isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -232,7 +232,9 @@ class CalendarRuleTest {
                     .orElseThrow();
             assertThat(Stream.iterate(START, schedule::next)
                             .limit(10)
-                            .mapToLong(end -> schedule.runsIn(time, end))
+                            .mapToLong(end -> Stream.iterate(
+                                            schedule.next(end.minus(time)), run -> !run.isAfter(end), schedule::next)
+                                    .count())
                             .max())
                     .as("%s for %s", when, time)
                     .hasValue(newerBackups(when, time));

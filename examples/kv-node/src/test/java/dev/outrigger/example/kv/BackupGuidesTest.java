@@ -28,6 +28,7 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.secrets.SecretValue;
+import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.PageCommands;
 import dev.outrigger.testing.PageExample;
 import dev.outrigger.testing.Programs;
@@ -252,6 +253,46 @@ class BackupGuidesTest {
             assertThat(backup.string("backup_id")).startsWith("auto-");
             assertThat(backup.string("retention")).contains("daily: 2026-11-24");
         }
+    }
+
+    @Test
+    void aFileOfSettingsAloneMakesSignedEncryptedIncrementalBackups() throws Exception {
+        Programs.path("age");
+        Path keys = Files.createDirectory(directory.resolve("keys"));
+        PageCommands.of("docs/guides/encryption.md", keys).follow("Make the keys");
+        String lines = Files.readString(LibrarySources.ROOT.resolve("docs/guides/schedule.md"))
+                .replaceFirst("(?s).*```properties\n(.*?)```.*", "$1")
+                .replace("/var/backups/node", directory.resolve("backups").toString())
+                .replace("/etc/node", keys.toString());
+        Notes notes = Notes.open(directory.resolve("data"));
+        notes.add("milk");
+        List<JsonObject> backups = List.of();
+        for (int night = 0; night <= 2; night++) {
+            int made = night;
+            try (Started sidecar = startWith(notes, lines, night)) {
+                backups = await().until(
+                                () -> sidecar.client().json("/api/v1/backups").objects("backups"),
+                                found -> found.size() == made);
+            }
+        }
+        String id = backups.get(0).string("backup_id");
+        assertThat(backups.get(0).string("series")).isEqualTo(backups.get(1).string("series"));
+        assertThat(backups.get(0).optionalBoolean("encrypted")).contains(true);
+
+        notes.add("eggs");
+        // A node with a signing key restores only signed backups.
+        try (Started sidecar = startWith(
+                notes, lines + "backup-paused=true\nbackup-identity-file=" + keys.resolve("offline.key"), 3)) {
+            restore(sidecar.client(), id);
+        }
+        assertThat(notes.read()).containsExactly("milk");
+    }
+
+    private Started startWith(Notes notes, String settings, int day) throws IOException {
+        Instant now = Instant.parse("2026-11-23T12:00:00Z").plus(Duration.ofDays(day));
+        return start(Backups.builder("node-1", "notes", "1.0", notes.source(), notes.target(), directory.resolve("ops"))
+                .clock(() -> now)
+                .settings(Settings.fromFile(Files.writeString(directory.resolve("node.properties"), settings))));
     }
 
     @Test
