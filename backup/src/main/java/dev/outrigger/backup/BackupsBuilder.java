@@ -90,7 +90,7 @@ public final class BackupsBuilder {
     private Duration pollInterval = Duration.ofMillis(500);
     TaskOptions taskOptions = TaskOptions.defaults();
     Optional<Repositories.StoreOpener> opener = Optional.empty();
-    private final KeySources keySources = new KeySources();
+    final KeySources keySources = new KeySources();
     BackupKeys keys = BackupKeys.NONE; // until open() has read them
     private boolean unconditionalAllowed;
     Throttle throttle = Throttle.NONE;

@@ -5,14 +5,21 @@ import dev.outrigger.backup.internal.encryption.KeyFile;
 import dev.outrigger.backup.internal.encryption.TimedKeyReader;
 import dev.outrigger.backup.internal.encryption.TypedRecipients;
 import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.log.Log;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Where the keys of a {@link BackupsBuilder} come from. No file is read before it is sure that nothing replaces it. Used by one thread. */
 final class KeySources {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+    private static final Pattern PUBLIC_KEYS = Pattern.compile("(age1\\w{58}\\s*){1,16}");
 
     Optional<Source<SigningKey>> signingKey = Optional.empty();
     final List<Source<SigningKey>> alsoAccepted = new ArrayList<>();
@@ -29,16 +36,49 @@ final class KeySources {
         T read() throws IOException;
     }
 
+    private record InFile<T>(KeyFile file, Function<KeyFile.Content, T> parser) implements Source<T> {
+        @Override
+        public T read() throws IOException {
+            return parser.apply(TimedKeyReader.readOnce(file));
+        }
+    }
+
     static <T> Source<T> given(T value) {
         return () -> value;
     }
 
     static Source<SigningKey> signingKeyIn(KeyFile file) {
-        return () -> SigningKey.in(TimedKeyReader.readOnce(file));
+        return new InFile<>(file, KeySources::signingKey);
+    }
+
+    private static SigningKey signingKey(KeyFile.Content file) {
+        if (PUBLIC_KEYS
+                .matcher(new String(file.bytes(), StandardCharsets.US_ASCII))
+                .matches()) {
+            LOG.warn(
+                    "{} has only public keys of age, so anybody can forge its signatures. Use a file with a secret",
+                    file.name());
+        }
+        return SigningKey.in(file);
     }
 
     static Source<TypedRecipients> recipientsIn(KeyFile file) {
-        return () -> TypedRecipients.parse(List.of(TimedKeyReader.readOnce(file).text()));
+        return new InFile<>(file, content -> TypedRecipients.parse(List.of(content.text())));
+    }
+
+    /** Returns the files that are in use, after the keys were read. */
+    List<KeyFile> files() {
+        List<Source<?>> sources = new ArrayList<>(alsoAccepted);
+        signingKey.ifPresent(sources::add);
+        recipients.ifPresent(sources::add);
+        List<KeyFile> files = new ArrayList<>();
+        for (Source<?> source : sources) {
+            if (source instanceof InFile<?> stored) {
+                files.add(stored.file());
+            }
+        }
+        identities.flatMap(HostIdentities::usableFile).ifPresent(files::add);
+        return files;
     }
 
     /** Checks the settings of an operator, and keeps them for {@link #read}. */

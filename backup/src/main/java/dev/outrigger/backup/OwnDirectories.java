@@ -1,16 +1,19 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.encryption.KeyFile;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.replacement.ReplacementFile;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Keeps the state and the backups out of the tables of the host, since a restore would replace them. */
+/** Keeps the state, the backups and the key files out of the tables of the host, since a restore would replace them. */
 final class OwnDirectories {
 
     private OwnDirectories() {}
@@ -29,6 +32,18 @@ final class OwnDirectories {
                     layout.reserve("backups", file.directory());
                 }
             }
+            for (KeyFile file : settings.keySources.files()) {
+                requireOutside(layout, file);
+            }
+        }
+    }
+
+    private static void requireOutside(TableLayout layout, KeyFile file) throws IOException {
+        Path directory = file.path().getParent();
+        Optional<TableName> table = directory == null ? Optional.empty() : layout.tableAround(directory);
+        if (table.isPresent()) {
+            throw new IllegalArgumentException(file.name() + " is within table " + table.get()
+                    + ", so a backup would copy it, and a restore remove it (expected: a file outside the tables)");
         }
     }
 }

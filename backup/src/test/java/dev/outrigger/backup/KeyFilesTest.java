@@ -99,6 +99,9 @@ class KeyFilesTest {
         startWith(IDENTITY, file);
         assertThat(node.backUp("b1")).startsWith("200 ");
         assertUnusable(file.toString(), "typing error", "line 3");
+        String verification =
+                new Operator(node, TestNode.TEST_LOCATION).verify("b1").string("id");
+        assertThat(node.get("/jobs/" + verification)).contains("nothing was decrypted", file.toString(), "line 3");
 
         Files.writeString(file, ONLINE.identity(), UTF_16LE);
         assertUnusable(file.toString(), "UTF-16 without a mark");
@@ -158,6 +161,22 @@ class KeyFilesTest {
 
         assertThat(list()).contains("\"recipients\":[\"" + OTHER.recipient() + "\"]");
         assertThat(check().toString()).contains("skipped", "line 2");
+    }
+
+    @Test
+    void aMissingFileWithAUsualNameIsShown() {
+        assertThatThrownBy(() -> startWith(RECIPIENTS, "recipients.txt"))
+                .hasMessageContaining("recipients.txt: No such file");
+    }
+
+    @Test
+    void theRecipientsInPlaceOfTheSigningKeyAreWarnedOf() throws Exception {
+        Files.writeString(file, OTHER.recipient() + "\n");
+        try (LogCapture log = LogCapture.at(Level.WARN)) {
+            startWith(SIGNING, file);
+            assertThat(log.events())
+                    .anyMatch(event -> event.getFormattedMessage().contains("only public keys"));
+        }
     }
 
     @Test

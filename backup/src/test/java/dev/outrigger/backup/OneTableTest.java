@@ -15,6 +15,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,6 +132,29 @@ class OneTableTest {
         start(data);
 
         assertThat(post("/restore", "b1", OVERWRITE)).startsWith("409").contains("'bindings'", "extract");
+    }
+
+    @Test
+    void theMarkOfARestoreIsNoData() throws Exception {
+        data = directory.resolve("lib/emptied");
+        TestFiles.write(data.resolve(".outrigger-restore"), "r1");
+        start(data);
+
+        assertThat(post("/backup", "b1", "")).contains("\"failed\"", "is empty or missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"backup-signing-key-file, signing.key", "backup-identity-file, not-yet-there.key"})
+    void aKeyFileWithinTheDirectoryFailsTheStart(String setting, String name) throws IOException {
+        TestFiles.write(data.resolve("signing.key"), "a secret of some length");
+        tables = DirectoryTables.oneTable(data, table -> {}, table -> {}).open();
+        BackupsBuilder builder = Backups.builder("n1", "broker", "1", tables, tables, state)
+                .root(root.toString())
+                .settings(Settings.of(Map.of(setting, data.resolve(name).toString())));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(builder::open)
+                .withMessageContainingAll(setting, "is within table data");
     }
 
     @Test

@@ -33,7 +33,7 @@ final class SingleDirectory extends DataDirectory {
     private static final TableName TABLE = new TableName("data");
 
     /** The entries of the directory that do not belong to the engine. */
-    static final Set<String> FOREIGN = Set.of(OWN, ReservedDirectories.LOST_AND_FOUND);
+    static final Set<String> FOREIGN = Set.of(OWN, TableExchange.ORIGIN, ReservedDirectories.LOST_AND_FOUND);
 
     /** As in Linux. */
     private static final int MAX_LINKS = 40;

@@ -51,7 +51,7 @@ final class Bech32 {
         }
         for (int i = prefix.length(); i < length; i++) {
             if (ALPHABET.indexOf(key.charAt(i)) < 0) {
-                return "character " + (i + 1) + " is none of a key, which has no 1 and no letter B, I or O after "
+                return "character " + (i + 1) + " cannot occur in a key, which has no 1 and no letter B, I or O after "
                         + prefix;
             }
         }

@@ -23,7 +23,7 @@ public final class HostIdentities implements Supplier<Identities> {
     private static final int MAX_CAUSES = 10;
 
     private final Supplier<Identities> source;
-    private final boolean isFile;
+    private final Optional<KeyFile> file;
     private final AtomicReference<Status> last = new AtomicReference<>(Status.FINE);
 
     /** The {@linkplain Identities#notes notes} and the {@linkplain Identities#fault fault} of one reading, without its keys. */
@@ -36,18 +36,18 @@ public final class HostIdentities implements Supplier<Identities> {
         }
     }
 
-    private HostIdentities(Supplier<Identities> source, boolean isFile) {
+    private HostIdentities(Supplier<Identities> source, Optional<KeyFile> file) {
         this.source = source;
-        this.isFile = isFile;
+        this.file = file;
     }
 
     public static HostIdentities inFile(KeyFile file) {
         TimedKeyReader reader = TimedKeyReader.repeating(file);
-        return new HostIdentities(() -> read(reader), true);
+        return new HostIdentities(() -> read(reader), Optional.of(file));
     }
 
     public static HostIdentities suppliedBy(Supplier<SecretValue> host) {
-        return new HostIdentities(() -> ask(host), false);
+        return new HostIdentities(() -> ask(host), Optional.empty());
     }
 
     /** Returns the keys, or why there are none now. */
@@ -69,10 +69,15 @@ public final class HostIdentities implements Supplier<Identities> {
         return logged(source.get());
     }
 
+    /** Returns the file, unless its last reading has failed: its volume may hang. */
+    public Optional<KeyFile> usableFile() {
+        return file.filter(any -> Objects.requireNonNull(last.get()).fault().isEmpty());
+    }
+
     /** Reads a file again. Asks a supplier again only after a fault, since it may call another service. */
     public Status status() {
         Status known = Objects.requireNonNull(last.get());
-        return isFile || known.fault().isPresent() ? Status.of(get()) : known;
+        return file.isPresent() || known.fault().isPresent() ? Status.of(get()) : known;
     }
 
     private static Identities read(TimedKeyReader reader) {

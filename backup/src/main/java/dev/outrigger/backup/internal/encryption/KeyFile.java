@@ -23,6 +23,8 @@ public final class KeyFile {
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("(?i)AGE-SECRET-KEY-(PQ-)?1|AGE-PLUGIN-[\\w-]+-1\\w{20}|PRIVATE KEY-----");
 
+    private static final Pattern FILE_NAME = Pattern.compile(".*\\.(key|txt|pub|age)");
+
     private final String setting;
     private final Path path;
     private final Path workingDirectory;
@@ -104,7 +106,11 @@ public final class KeyFile {
         }
     }
 
-    String name() {
+    public Path path() {
+        return path;
+    }
+
+    public String name() {
         return setting + ": " + path;
     }
 
@@ -116,8 +122,11 @@ public final class KeyFile {
         return bytes;
     }
 
-    /** A signing key can be any text, also one with slashes. But it does not begin with the name of something that exists. */
+    /** A signing key can be any text, also one with slashes. But it neither ends like a key file, nor begins with the name of something that exists. */
     private boolean isSurelyAPath() {
+        if (FILE_NAME.matcher(path.toString()).matches()) {
+            return !isPrivateKey(path.toString());
+        }
         Path existing = path;
         while (existing != null && !Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
             existing = existing.getParent();

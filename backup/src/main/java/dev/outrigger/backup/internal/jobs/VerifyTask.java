@@ -56,6 +56,7 @@ public final class VerifyTask extends MaintenanceTask {
         return TaskResult.of(json -> {
             verified.result().write(json, MAX_FINDINGS);
             json.field("stored", verified.stored());
+            warnOfKeys(json, repository);
         });
     }
 
@@ -67,7 +68,10 @@ public final class VerifyTask extends MaintenanceTask {
                     ? scrub.run()
                     : scrub.resume(control.task().createdAt(), context.clock().instant());
             summary.recordAllVerified(result.damaged(), result.archived());
-            return TaskResult.of(json -> write(json, result));
+            return TaskResult.of(json -> {
+                write(json, result);
+                warnOfKeys(json, repository);
+            });
         } finally {
             // Also after a failure of the store: to the next attempt this damage is not new.
             verified.forEach(this::record);
@@ -75,6 +79,14 @@ public final class VerifyTask extends MaintenanceTask {
                 JobServices.followUp(request.location(), repair);
             }
         }
+    }
+
+    private static void warnOfKeys(JsonWriter json, BackupRepository repository) {
+        repository
+                .files()
+                .keyFault()
+                .ifPresent(fault -> json.strings(
+                        "warnings", List.of("nothing was decrypted, since the private keys are unusable: " + fault)));
     }
 
     private void record(BackupVerifier.Verified verified) {

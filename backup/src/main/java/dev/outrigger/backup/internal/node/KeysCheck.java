@@ -37,6 +37,6 @@ public final class KeysCheck implements HealthCheck {
                 .orElseGet(HealthResult::healthy);
         List<String> notes = Stream.concat(notesOnRecipients.stream(), status.notes().stream())
                 .toList();
-        return notes.isEmpty() ? result : result.withDetail("notes", notes);
+        return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
     }
 }

@@ -67,6 +67,11 @@ public final class DataFiles {
         }
     }
 
+    /** Returns why the private keys were unusable when a file has needed them. */
+    public synchronized Optional<String> keyFault() {
+        return identities == null ? Optional.empty() : identities.fault();
+    }
+
     private String describeMissingKey(Recipients recipients) {
         Identities keys = identities(recipients);
         if (keys.fault().isPresent()) {
