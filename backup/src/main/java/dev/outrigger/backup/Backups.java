@@ -261,8 +261,10 @@ public final class Backups implements Extension, AutoCloseable {
                 .statusLine("note", ReplacementRoutes.statusLine(search::note, upkeepCheck::areTablesLost))
                 .statusLine(
                         "backup",
-                        () -> metrics.lastBackup(latest.describeFailures())
-                                + scheduler.report().outlook())
+                        new LibraryRegistrar.Line(
+                                () -> metrics.lastBackup(latest.describeFailures())
+                                        + scheduler.report().outlook(),
+                                scheduler.report()::headline))
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);

@@ -110,7 +110,8 @@ class CalendarBackupsTest {
     @Test
     void verificationsThatAreLeftOutAgainAndAgainFailTheUpkeep() throws Exception {
         host.start("verify-at=02:00", "latest-delay=2h");
-        host.advance(ofDays(1));
+        host.advance(ofHours(14));
+        host.advance(ofHours(30));
         host.advance(ofDays(1));
 
         assertThat(host.node

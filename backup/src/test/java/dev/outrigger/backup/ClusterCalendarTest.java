@@ -123,9 +123,11 @@ class ClusterCalendarTest {
         assertThat(jobs("schedule", TaskState.FAILED)).hasSize(1);
         cluster.clock.jump(ofHours(-9));
         restartAllAfter(Duration.ZERO);
-        advance(ofHours(1));
+        advance(ofMinutes(61));
+        advance(ofHours(9));
 
         assertThat(jobs("backup", TaskState.COMPLETED)).hasSize(1);
+        Operator.soon().until(() -> !cluster.node("n1").get("/backups").contains("is left out"));
     }
 
     @Test

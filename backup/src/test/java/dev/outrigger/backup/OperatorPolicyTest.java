@@ -185,10 +185,9 @@ class OperatorPolicyTest {
         assertThat(host.node.get("/jobs/" + host.operator.run("/gc").string("id")))
                 .contains(BackupPolicies.PAUSED);
         assertThat(host.backups()).containsOnly("b1", "b2");
+        assertThat(host.operator.listed("retention").get("b1")).startsWith("stays while backups are paused");
         assertThat(host.node.jobs("scrub")).isEmpty();
         assertThat(host.list().optionalBoolean("paused")).contains(true);
-        assertThat(host.node.sidecar.checks.get("backup-latest").check().details())
-                .containsEntry("notes", BackupPolicies.PAUSED);
 
         host.start("at=02:00", "keep-last=1");
         assertThat(host.backups())
@@ -210,7 +209,7 @@ class OperatorPolicyTest {
         assertThat(List.of("backup", "scrub", "prove"))
                 .map(type -> host.node.jobs(type).get(0).string("state"))
                 .containsOnly("canceled");
-        assertThat(host.list().has("latest_failure")).isFalse();
+        assertThat(host.list().string("latest_failure")).isEqualTo("was canceled");
     }
 
     @Test

@@ -52,7 +52,7 @@ public record BackupPolicies(List<BackupPolicy> policies, boolean paused) {
 
     /** Returns the retention rule of a location, if it has one. */
     public Optional<RetentionRule> retention(Location location) {
-        return at(location).flatMap(RetentionRule::of);
+        return at(location).flatMap(RetentionRule::of).map(rule -> rule.withPause(paused));
     }
 
     /** Returns the retention rule that may delete backups at a location now. */

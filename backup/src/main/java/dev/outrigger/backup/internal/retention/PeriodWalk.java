@@ -28,7 +28,7 @@ record PeriodWalk(PeriodUnit unit, int places) {
     Map<BackupId, String> kept(List<WriterBackup> newestFirst, Map<BackupId, LocalDate> days) {
         Set<String> filled = new HashSet<>(); // A clock that jumps back and forth fills no place twice.
         Map<String, List<WriterBackup>> candidates = new HashMap<>();
-        List<BackupId> oldest = new ArrayList<>();
+        List<WriterBackup> oldest = new ArrayList<>();
         for (WriterBackup backup : newestFirst) {
             LocalDate day = days.get(backup.id());
             if (day == null) {
@@ -44,11 +44,14 @@ record PeriodWalk(PeriodUnit unit, int places) {
                 oldest.clear();
             }
             if (place < places) {
-                oldest.add(backup.id());
+                oldest.add(backup);
             }
         }
         Map<BackupId, String> reasons = new HashMap<>();
-        oldest.forEach(id -> reasons.put(id, "the oldest backup until " + places + " " + unit.plural() + " have one"));
+        oldest.forEach(backup -> reasons.put(
+                backup.id(),
+                (backup.isDamaged() ? "older than all good backups" : "the oldest backup") + " until " + places + " "
+                        + unit.plural() + " have one"));
         candidates.forEach((period, backups) -> unreplaced(backups).forEach(id -> reasons.put(id, period)));
         return reasons;
     }

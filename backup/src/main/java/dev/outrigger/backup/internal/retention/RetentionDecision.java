@@ -28,7 +28,8 @@ public sealed interface RetentionDecision {
 
         @Override
         public String description() {
-            return "rule " + rule.name() + " may delete it"
+            return (rule.paused() ? "stays while backups are paused; then rule " : "rule ") + rule.name()
+                    + " may delete it"
                     + rule.minAge().map(age -> " at an age of " + age).orElse("");
         }
     }

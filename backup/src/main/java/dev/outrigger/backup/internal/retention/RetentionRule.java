@@ -13,9 +13,10 @@ import java.util.Optional;
  * @param newerBackups how many newer good backups of the same rule must exist; 1 or more
  * @param minAge how old the backup must be by the clock of the store; empty if the age does not matter
  * @param calendar keeps further backups; empty if the rule keeps no periods
+ * @param paused whether an operator keeps the rule from deleting for now
  */
 public record RetentionRule(
-        RuleName name, long newerBackups, Optional<Duration> minAge, Optional<CalendarRule> calendar) {
+        RuleName name, long newerBackups, Optional<Duration> minAge, Optional<CalendarRule> calendar, boolean paused) {
 
     /** @throws IllegalArgumentException if the number is below 1 */
     public RetentionRule {
@@ -26,7 +27,11 @@ public record RetentionRule(
 
     /** Creates a rule without a calendar. */
     public RetentionRule(RuleName name, long newerBackups, Optional<Duration> minAge) {
-        this(name, newerBackups, minAge, Optional.empty());
+        this(name, newerBackups, minAge, Optional.empty(), false);
+    }
+
+    RetentionRule withPause(boolean isPaused) {
+        return new RetentionRule(name, newerBackups, minAge, calendar, isPaused);
     }
 
     /**
@@ -51,7 +56,7 @@ public record RetentionRule(
                             + " (expected: beside it backupAt, backupEvery or keepLast, since no clock alone deletes a backup)");
         }
         long newer = Math.max(policy.keepLast().orElse(1), planned.orElse(1L));
-        return Optional.of(new RetentionRule(name, newer, policy.keepFor(), calendar));
+        return Optional.of(new RetentionRule(name, newer, policy.keepFor(), calendar, false));
     }
 
     /** Estimates how many backups a policy makes from the oldest that this rule keeps to the newest, both included. */

@@ -184,7 +184,7 @@ public class BackupScheduler implements TaskHandler {
             planner.planAfter(run.job(), timing, ofAnother.orElse(planned));
         }
 
-        if (ofAnother.isEmpty() && late.isPresent() && !hasSubmitted(run.job(), planned)) {
+        if (ofAnother.isEmpty() && late.isPresent() && !hasSubmitted(run.job(), schedule, planned)) {
             recordFailure(run.job(), now);
             throw TaskFailure.terminal(late.get());
         }
@@ -192,11 +192,14 @@ public class BackupScheduler implements TaskHandler {
     }
 
     /** A clock that was far behind for a moment passes a planned time again, which was not missed. */
-    private boolean hasSubmitted(ScheduledJob job, Instant planned) {
+    private boolean hasSubmitted(ScheduledJob job, Schedule schedule, Instant planned) {
         return queue.tasks(TYPE)
-                .filter(task -> task.saved().isPresent())
-                .flatMap(task -> PlannedRun.of(task).stream())
-                .anyMatch(run -> run.job().equals(job) && run.planned().equals(planned));
+                .filter(task -> task.saved().isPresent() && !EndedBackup.isRetriedRun(task))
+                .flatMap(task -> PlannedRun.of(task)
+                        .filter(run -> run.job().equals(job))
+                        .map(run -> schedule.latest(run.planned(), task.updatedAt()))
+                        .stream())
+                .anyMatch(planned::equals);
     }
 
     /** Tells whether a task of the schedule has failed to begin a verification or a rehearsal, given as the type of its job. */

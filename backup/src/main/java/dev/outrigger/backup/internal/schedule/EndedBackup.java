@@ -169,6 +169,10 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
                 .field("error", error);
     }
 
+    EndedBackup withTime(Instant time) {
+        return new EndedBackup(job, time, location, allTables, kind, error);
+    }
+
     boolean isFailure() {
         return kind != Kind.COMPLETE;
     }

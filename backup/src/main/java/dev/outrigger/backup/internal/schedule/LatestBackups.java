@@ -65,6 +65,7 @@ public final class LatestBackups {
 
     private final List<String> scheduled;
     private final boolean paused;
+    private final Map<ScheduledJob, Timing> timings;
     private final InstantSource clock;
     private final Supplier<Collection<Task>> jobs;
 
@@ -78,6 +79,7 @@ public final class LatestBackups {
                 .map(policy -> Location.parse(policy.location()).toString())
                 .toList();
         this.paused = policies.paused();
+        this.timings = Timing.of(policies);
         this.clock = clock;
         this.jobs = jobs;
     }
@@ -99,9 +101,18 @@ public final class LatestBackups {
                 .forEach(series -> lastToEnd(newestFirst, series).ifPresent(backup -> latest.put(series, backup)));
         newestFirst.stream()
                 .filter(job -> job.type().equals(BackupScheduler.TYPE))
-                .flatMap(job -> EndedBackup.ofFailedRun(job).stream())
+                .flatMap(job -> EndedBackup.ofFailedRun(job).map(run -> atPlannedTime(job, run)).stream())
                 .forEach(run -> latest.merge(run.location(), run, BinaryOperator.maxBy(byTime())));
         return latest;
+    }
+
+    /** Any backup after its planned time makes up for a run that was left out, even if a member notices that run only later. */
+    private EndedBackup atPlannedTime(Task job, EndedBackup failure) {
+        PlannedRun run = PlannedRun.of(job).orElseThrow();
+        return Optional.ofNullable(timings.get(run.job()))
+                .filter(timing -> timing.whyLate(run.planned(), failure.at()).isPresent())
+                .map(timing -> failure.withTime(timing.schedule().latest(run.planned(), failure.at())))
+                .orElse(failure);
     }
 
     /** Returns the backup of a series that has ended last. One that has waited may end after a newer one. */
@@ -162,7 +173,6 @@ public final class LatestBackups {
                 .filter(series -> series.getKey().equals(UNSCHEDULED) || scheduled.contains(series.getKey()))
                 .map(Map.Entry::getValue)
                 .filter(EndedBackup::isFailure)
-                .filter(backup -> !paused || backup.kind() != Kind.CANCELED) // The pause itself cancels.
                 .sorted(byTime().reversed())
                 .toList();
     }
@@ -175,13 +185,14 @@ public final class LatestBackups {
 
     /** Runs the check {@value #CHECK}. */
     public HealthResult check() {
-        HealthResult result = describeFailures()
+        return describeFailures()
                 .map(
                         failures -> HealthResult.unhealthy(failures)
                                 .withAction(
-                                        "Repair the cause. Then back up all tables to that location, or wait for the next scheduled backup"))
+                                        paused
+                                                ? "Repair the cause. When the node has its data, end the pause and back up all tables"
+                                                : "Repair the cause. Then back up all tables to that location, or wait for the next scheduled backup"))
                 .orElse(HealthResult.healthy());
-        return paused ? result.withDetail("notes", BackupPolicies.PAUSED) : result;
     }
 
     public MetricFamily metric(String name) {

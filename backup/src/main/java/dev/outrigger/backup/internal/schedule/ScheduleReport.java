@@ -49,6 +49,11 @@ public final class ScheduleReport {
                         planner.waiting(job).map(task -> new NextBackup(task.due(), timing.local(task.due()))));
     }
 
+    /** Returns what the status says in place of "All is well". */
+    public Optional<String> headline() {
+        return policies.paused() ? Optional.of("Backups are paused") : Optional.empty();
+    }
+
     /** Returns the end of the status line of backups. */
     public String outlook() {
         return outlook(nextBackup());

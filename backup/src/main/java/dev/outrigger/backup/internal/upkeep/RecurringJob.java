@@ -117,10 +117,19 @@ record RecurringJob(String type, String name, Location location, int failures, O
     }
 
     private List<Task> failedInARow(Collection<Task> newestFirst) {
+        Optional<Task> success = runs(newestFirst)
+                .filter(job -> job.state() == TaskState.COMPLETED)
+                .findFirst();
         return runs(newestFirst)
-                .takeWhile(job -> job.state() != TaskState.COMPLETED)
-                .filter(job -> job.state() == TaskState.FAILED)
+                .filter(job -> job.state() == TaskState.FAILED
+                        && success.map(last -> follows(job, last)).orElse(true))
                 .toList();
+    }
+
+    /** The task that leaves out a run was recorded before the job of the run before it, so its end counts too. */
+    private boolean follows(Task failed, Task success) {
+        return failed.id().compareTo(success.id()) > 0
+                || (!failed.type().equals(type) && endOf(failed).isAfter(endOf(success)));
     }
 
     private Stream<Task> runs(Collection<Task> newestFirst) {

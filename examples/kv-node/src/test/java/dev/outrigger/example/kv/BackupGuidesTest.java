@@ -283,6 +283,8 @@ class BackupGuidesTest {
         // A node with a signing key restores only signed backups.
         try (Started sidecar = startWith(
                 notes, lines + "backup-paused=true\nbackup-identity-file=" + keys.resolve("offline.key"), 3)) {
+            assertThat(sidecar.client().json("/api/v1/status").string("message"))
+                    .startsWith("Backups are paused");
             restore(sidecar.client(), id);
         }
         assertThat(notes.read()).containsExactly("milk");
