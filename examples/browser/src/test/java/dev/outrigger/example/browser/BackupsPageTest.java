@@ -11,6 +11,7 @@ import dev.outrigger.http.Permission;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.settings.Settings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -60,6 +62,7 @@ class BackupsPageTest {
     private static Browser browser;
 
     private List<BackupPolicy> policies = List.of();
+    private Map<String, String> settings = Map.of();
 
     @TempDir
     Path directory;
@@ -104,6 +107,7 @@ class BackupsPageTest {
                 .root(location("near"))
                 .root(location("far"));
         policies.forEach(backups::policy);
+        backups.settings(Settings.of(settings));
         OpsSidecarBuilder builder = OpsSidecar.builder("node-1")
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
@@ -395,6 +399,24 @@ class BackupsPageTest {
         restore();
         assertThat(file(prefix + 777)).hasContent("old");
         assertThat(file(prefix + 776)).hasContent("new");
+    }
+
+    @Test
+    void theOverviewShowsTheNextBackupInItsZoneOrThePause() throws Exception {
+        write("old", "orders");
+        policies = List.of(BackupPolicy.at(location("far")).backupAt("0 2 29 2 *"));
+        settings = Map.of("backup-time-zone", "Europe/Berlin");
+        start("node-1");
+        open("#/", "#facts a");
+        awaitText("#facts", "02:00:00 Europe/Berlin");
+        browser.lookAt("scheduled");
+
+        settings = Map.of("backup-paused", "true");
+        start("node-1");
+        open("#/", "#facts a");
+        awaitText("#verdict h1", "Backups are paused");
+        awaitText("#facts", "no rule deletes");
+        browser.lookAt("paused");
     }
 
     @Test
