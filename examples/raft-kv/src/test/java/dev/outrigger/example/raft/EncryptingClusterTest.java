@@ -51,7 +51,7 @@ class EncryptingClusterTest {
                 cluster.awaitReady(member);
                 assertThat(content(cluster.resp(member))).isEqualTo(monday);
                 assertThat(cluster.log(member))
-                        .contains(identity + " is no file")
+                        .contains(identity + ": No such file")
                         .doesNotContain("AGE-SECRET-KEY");
             }
         }
