@@ -135,6 +135,16 @@ class OneTableTest {
     }
 
     @Test
+    void aMissingParentIsNotBlamedOnPermissions() throws Exception {
+        state = directory.resolve("ops");
+        start(data);
+
+        TestFiles.remove(data.getParent());
+
+        assertThat(check().message().orElseThrow()).endsWith("its parent directory is missing");
+    }
+
+    @Test
     void theMarkOfARestoreIsNoData() throws Exception {
         data = directory.resolve("lib/emptied");
         TestFiles.write(data.resolve(".outrigger-restore"), "r1");

@@ -80,6 +80,12 @@ final class RenameRules {
                                 : "Stop the node, and move the files of that volume to the volume around it"));
             }
         }
+        if (Files.notExists(parent)) {
+            return Optional.of(RestoreObstacle.of(
+                    table,
+                    "its parent directory is missing",
+                    "Mount its volume if that is missing, and restart the node"));
+        }
         if (!mayChange(parent)) {
             return Optional.of(
                     RestoreObstacle.of(table, "the process may not change its parent directory", parentRemedy));
