@@ -50,6 +50,7 @@ final class Reopening implements ClosedTables {
     private final List<Thread> threads = new ArrayList<>();
     private int workers;
     private Optional<Runnable> listener = Optional.empty();
+    private boolean isClaimed;
     private boolean isStopped;
 
     Reopening(DirectoryTablesBuilder settings, DataDirectory data) {
@@ -193,8 +194,13 @@ final class Reopening implements ClosedTables {
     }
 
     @Override
-    public DataDirectory layout() {
-        return data;
+    public synchronized void claim() {
+        isClaimed = true;
+    }
+
+    @Override
+    public synchronized boolean isClaimed() {
+        return isClaimed;
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,15 +129,20 @@ final class ReservedDirectories {
     }
 
     private void resolve(Path directory, String content, Map<String, String> found) throws IOException {
-        String reason = "it holds " + content;
+        directories.add(realPath(directory));
+        entriesHolding(directory).forEach(name -> found.put(name, "it holds " + content));
+    }
+
+    /** Returns the entries around a directory, and the links that lead to it or to one of its parents. */
+    List<String> entriesHolding(Path directory) throws IOException {
+        List<String> names = new ArrayList<>(entriesAround(directory));
         Path real = realPath(directory);
-        directories.add(real);
-        entriesAround(directory).forEach(name -> found.put(name, reason));
         for (Path entry : FileTree.list(root)) {
             if (Files.isSymbolicLink(entry) && real.startsWith(realPath(entry))) {
-                found.put(String.valueOf(entry.getFileName()), reason);
+                names.add(String.valueOf(entry.getFileName()));
             }
         }
+        return names;
     }
 
     /** Returns the entry that contains a directory by its path, and the one that does by its real path. */

@@ -52,7 +52,7 @@ final class Subdirectories extends DataDirectory {
     @Override
     public void reserve(String content, Path directory) throws IOException {
         reserved.add(content, directory);
-        requireNotDeclared();
+        requireNotDeclared(directory);
     }
 
     @Override
@@ -65,14 +65,15 @@ final class Subdirectories extends DataDirectory {
         return Optional.empty();
     }
 
-    private void requireNotDeclared() throws IOException {
+    /** Looks only at this directory, since another node of the process may have reserved the others. */
+    private void requireNotDeclared(Path directory) throws IOException {
         if (settings.tables.isPresent()) {
-            for (Map.Entry<String, String> entry : reserved.byName().entrySet()) {
+            for (String name : reserved.entriesHolding(directory.toAbsolutePath())) {
                 // No host means lost+found by a test that accepts all but some names.
-                if (!entry.getKey().equals(ReservedDirectories.LOST_AND_FOUND)
-                        && settings.tables.get().test(entry.getKey())) {
-                    throw new IllegalArgumentException("tables: accepts " + quoted(entry.getKey()) + ", but "
-                            + entry.getValue() + " (expected: a test that is false for this name)");
+                if (!name.equals(ReservedDirectories.LOST_AND_FOUND)
+                        && settings.tables.get().test(name)) {
+                    throw new IllegalArgumentException("tables: accepts " + quoted(name) + ", but "
+                            + reserved.byName().get(name) + " (expected: a test that is false for this name)");
                 }
             }
         }

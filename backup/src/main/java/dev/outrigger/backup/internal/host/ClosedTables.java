@@ -12,8 +12,10 @@ public interface ClosedTables {
     /** Tells whether the host has a table beside these. Reads the disk, and calls the host. */
     boolean hasOtherTable();
 
-    /** Returns the layout that these tables belong to. */
-    TableLayout layout();
+    /** Says that these tables are the source or the target of a node. No other node reports them from now on, even after that one has closed. */
+    void claim();
+
+    boolean isClaimed();
 
     /** Tells whether nobody watches and no table is closed. */
     boolean isUnused();

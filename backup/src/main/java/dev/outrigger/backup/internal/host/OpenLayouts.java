@@ -58,7 +58,7 @@ public final class OpenLayouts implements TableLayout {
         all().forEach(layout -> layout.reserveFile(file));
     }
 
-    /** Leaves out those of other nodes in this process. */
+    /** Returns those that the host may wrap. They can still turn out to be those of another node. */
     @Override
     public List<ClosedTables> closedTables() {
         return all().stream()

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.host.ClosedTables;
+import dev.outrigger.backup.internal.host.OpenLayouts;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
@@ -9,6 +10,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,23 +27,28 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
     private static final String ACTION =
             "Repair the cause that the log outrigger.backup names, or restore the table. The node keeps trying to open it.";
 
-    private final List<ClosedTables> watched;
+    private final List<ClosedTables> own = new ArrayList<>();
+
+    /** Tables of this process that the source or the target may wrap. They count until another node claims them. */
+    private final List<ClosedTables> perhapsWrapped = new ArrayList<>();
+
     private final RestoreObstacleCheck obstacles;
     private final ReadinessGate gate = ReadinessGate.opened(NAME);
     private final Runnable listener = this::updateGate;
 
     public ClosedTablesCheck(BackupSource source, RestoreTarget target) {
-        this.watched = Stream.of(source, target)
-                .flatMap(host -> TableLayout.of(host).closedTables().stream())
-                .distinct()
-                .toList();
-        this.obstacles = new RestoreObstacleCheck(
-                watched.stream().map(ClosedTables::layout).toList());
+        List<TableLayout> layouts =
+                Stream.of(source, target).map(TableLayout::of).distinct().toList();
+        for (TableLayout layout : layouts) {
+            (layout instanceof OpenLayouts ? perhapsWrapped : own).addAll(layout.closedTables());
+        }
+        this.obstacles = new RestoreObstacleCheck(layouts);
     }
 
     /** Begins to watch the tables. */
     public void start() {
-        watched.forEach(tables -> tables.watch(listener));
+        own.forEach(ClosedTables::claim);
+        watched().forEach(tables -> tables.watch(listener));
         updateGate();
     }
 
@@ -60,18 +67,22 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
 
     /** Ends the tries for a table. */
     public void tableDropped(TableName table) {
-        watched.forEach(tables -> tables.remove(table));
+        watched().forEach(tables -> tables.remove(table));
     }
 
     /** Ends all tries. */
     @Override
     public void close() {
-        watched.forEach(tables -> tables.unwatch(listener));
+        watched().forEach(tables -> tables.unwatch(listener));
+    }
+
+    private Stream<ClosedTables> watched() {
+        return Stream.concat(own.stream(), perhapsWrapped.stream().filter(tables -> !tables.isClaimed()));
     }
 
     private void updateGate() {
         List<String> reasons = reasons();
-        boolean serves = reasons.isEmpty() || watched.stream().anyMatch(ClosedTables::hasOtherTable);
+        boolean serves = reasons.isEmpty() || watched().anyMatch(ClosedTables::hasOtherTable);
         synchronized (this) { // Only now, since the line above calls the host.
             if (!reasons.equals(reasons())) {
                 return; // The thread that has changed them updates the gate.
@@ -85,7 +96,7 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
     }
 
     private List<String> reasons() {
-        return watched.stream().flatMap(tables -> tables.reasons().stream()).toList();
+        return watched().flatMap(tables -> tables.reasons().stream()).toList();
     }
 
     private static String describe(List<String> reasons) {
