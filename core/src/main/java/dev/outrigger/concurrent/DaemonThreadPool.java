@@ -86,19 +86,39 @@ public final class DaemonThreadPool implements Executor {
     public boolean close(Duration timeout) throws InterruptedException {
         pool.shutdown();
         long deadline = System.nanoTime() + timeout.toNanos();
-        List<Thread> started;
-        synchronized (threads) {
-            started = threads.values().stream()
-                    .map(WeakReference::get)
-                    .filter(Objects::nonNull)
-                    .toList();
-        }
         // The pool reports that it has terminated just before its last thread has ended, so join the threads.
-        for (Thread thread : started) {
+        for (Thread thread : started()) {
             if (!thread.equals(Thread.currentThread())) {
                 thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));
             }
         }
         return pool.isTerminated();
     }
+
+/** Accepts no more tasks, drops those that wait for a thread, and interrupts the others. Never for tasks that call the host. */
+public void shutdownNow() { pool.shutdownNow(); }
+
+/**
+ * Accepts no more tasks, and waits without a limit until the threads have ended. For a caller that releases what the tasks use. An
+ * interrupt does not end the wait, and its flag is set afterwards.
+ *
+ * @param onInterrupt should make the tasks end soon
+ */
+public void join(Runnable onInterrupt) {
+  pool.shutdown();
+  boolean interrupted = false;
+  boolean ended = false;
+  while (!ended) {
+    try {
+      pool.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+      for (Thread thread : started()) { thread.join(); }
+      ended = true;
+    } catch (InterruptedException e) { interrupted = true; onInterrupt.run(); }
+  }
+  if (interrupted) { Thread.currentThread().interrupt(); }
+}
+
+private List<Thread> started() {
+  synchronized (threads) { return threads.values().stream().map(WeakReference::get).filter(Objects::nonNull).toList(); }
+}
 }

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,7 +47,7 @@ final class Reopening implements ClosedTables {
     private final Map<TableName, Closed> closed = new TreeMap<>();
     private final List<TableName> suspended = new ArrayList<>();
     private final Set<TableName> opening = new HashSet<>();
-    private final List<Thread> threads = new ArrayList<>();
+    private DaemonThreadPool threads = DaemonThreadPool.of("reopen", MAX_THREADS);
     private int workers;
     private Optional<Runnable> listener = Optional.empty();
     private boolean isClaimed;
@@ -228,13 +228,19 @@ final class Reopening implements ClosedTables {
 
     /** Ends the tries. One that runs is not interrupted, since that would close the file channels of the host. */
     void stop() {
-        List<Thread> running;
+        DaemonThreadPool running;
         synchronized (this) {
             isStopped = true;
-            running = List.copyOf(threads);
+            running = threads;
+            threads = DaemonThreadPool.of("reopen", MAX_THREADS); // Another node may watch these tables later.
+
             notifyAll();
         }
-        Interrupts.join(running, STOP_TIMEOUT);
+        try {
+            running.close(STOP_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void changed() {
@@ -246,13 +252,10 @@ final class Reopening implements ClosedTables {
     }
 
     private synchronized void startThreads() {
-        threads.removeIf(thread -> !thread.isAlive());
+
         // A thread may still hang in a table that was dropped.
         while (!isStopped && workers < Math.min(MAX_THREADS, closed.size() + opening.size())) {
-            Thread thread = new Thread(this::work, "outrigger-reopen-" + (workers + 1));
-            thread.setDaemon(true);
-            thread.start();
-            threads.add(thread);
+            threads.execute(this::work);
             workers++;
         }
         notifyAll();

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
+import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -9,12 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.FutureTask;
 
 /**
  * Processes several shards at once, on daemon threads that end with the call.
@@ -81,25 +78,19 @@ public final class ShardThreads {
     }
 
     private <T> List<T> runOnThreads(List<? extends Callable<T>> work) throws Exception {
-        int size = Math.min(count, work.size());
-        AtomicInteger number = new AtomicInteger();
-        ExecutorService threads =
-                new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "outrigger-" + name + "-" + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        DaemonThreadPool threads = DaemonThreadPool.of(name, count);
         Failures failures = new Failures();
         List<Future<T>> started = new ArrayList<>();
         try {
             for (Callable<T> call : work) {
-                started.add(threads.submit(() -> failures.callUnlessFailed(call)));
+                FutureTask<T> task = new FutureTask<>(() -> failures.callUnlessFailed(call));
+                threads.execute(task);
+                started.add(task);
             }
         } catch (RuntimeException | Error e) {
             failures.add(e); // No thread could be created. The existing threads still have to end.
         }
-        threads.shutdown();
-        awaitEnd(threads, failures);
+        threads.join(() -> failures.add(new InterruptedIOException("interrupted")));
         failures.throwFirst();
         List<T> results = new ArrayList<>();
         for (Future<T> call : started) {
@@ -113,24 +104,6 @@ public final class ShardThreads {
             return call.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("a failure that was not recorded", e);
-        }
-    }
-
-    /** Waits for every thread, even if interrupted: the caller releases the snapshot or the files that the threads use. */
-    private static void awaitEnd(ExecutorService threads, Failures failures) {
-        boolean interrupted = false;
-        while (true) {
-            try {
-                if (threads.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS)) {
-                    break;
-                }
-            } catch (InterruptedException e) {
-                interrupted = true;
-                failures.add(new InterruptedIOException("interrupted"));
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 

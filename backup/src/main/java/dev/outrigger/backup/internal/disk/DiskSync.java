@@ -3,17 +3,13 @@ package dev.outrigger.backup.internal.disk;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.READ;
 
+import dev.outrigger.concurrent.DaemonThreadPool;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -45,15 +41,8 @@ public final class DiskSync implements AutoCloseable {
 
     private final Path root;
     private final Optional<FileSystemSync> fileSystem;
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
-    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-            MAX_THREADS,
-            MAX_THREADS,
-            0,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MAX_QUEUED),
-            this::newThread,
-            new ThreadPoolExecutor.CallerRunsPolicy());
+    private final DaemonThreadPool threads = DaemonThreadPool.of("disk-sync", MAX_THREADS);
+    private final Semaphore places = new Semaphore(MAX_THREADS + MAX_QUEUED);
     private final Semaphore largeFiles = new Semaphore(MAX_LARGE_FILES);
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private int singleSyncs;
@@ -73,13 +62,6 @@ public final class DiskSync implements AutoCloseable {
     DiskSync(Path root, Optional<FileSystemSync> fileSystem) {
         this.root = root;
         this.fileSystem = fileSystem;
-    }
-
-    private Thread newThread(Runnable work) {
-        Thread thread = new Thread(work, "outrigger-disk-sync-" + (threads.size() + 1));
-        thread.setDaemon(true);
-        threads.add(thread);
-        return thread;
     }
 
     /**
@@ -113,7 +95,7 @@ public final class DiskSync implements AutoCloseable {
     }
 
     private void forceInBackground(String name, Runnable end) {
-        executor.execute(() -> {
+        execute(() -> {
             try {
                 runUnlessFailed(() -> force(name));
             } finally {
@@ -124,7 +106,21 @@ public final class DiskSync implements AutoCloseable {
 
     private void syncFileSystem() {
         batched = 0;
-        executor.execute(() -> runUnlessFailed(fileSystem.orElseThrow()::sync));
+        execute(() -> runUnlessFailed(fileSystem.orElseThrow()::sync));
+    }
+
+    private void execute(Runnable step) {
+        if (!places.tryAcquire()) {
+            step.run();
+            return;
+        }
+        threads.execute(() -> {
+            try {
+                step.run();
+            } finally {
+                places.release();
+            }
+        });
     }
 
     private void runUnlessFailed(IoAction step) {
@@ -159,27 +155,11 @@ public final class DiskSync implements AutoCloseable {
         if (batched > 0) {
             syncFileSystem();
         }
-        executor.shutdown();
-        if (joinAll() || Thread.interrupted()) {
+        threads.join(() -> stopped = true);
+        if (Thread.interrupted()) {
             throw new InterruptedException("interrupted while files were brought to disk");
         }
         rethrowFailure();
-    }
-
-    /** Waits until the threads have ended. An interrupt makes them end soon. Returns whether the caller was interrupted. */
-    private boolean joinAll() {
-        boolean interrupted = false;
-        for (Thread thread : threads) {
-            while (thread.isAlive()) {
-                try {
-                    thread.join();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                    stopped = true;
-                }
-            }
-        }
-        return interrupted;
     }
 
     private void rethrowFailure() throws IOException {
@@ -196,10 +176,7 @@ public final class DiskSync implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
-        executor.shutdown();
-        if (joinAll()) {
-            Thread.currentThread().interrupt();
-        }
+        threads.join(() -> {});
         fileSystem.ifPresent(FileSystemSync::close);
     }
 }
