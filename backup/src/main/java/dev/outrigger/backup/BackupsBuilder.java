@@ -385,7 +385,8 @@ public final class BackupsBuilder {
 
     /**
      * Sets how many shards a job compresses or reads at the same time. Each needs a thread and about 10 MiB of memory,
-     * and one more shard may wait for the disk or the store.
+     * and one more shard may wait for the disk or the store. For an incremental backup, each also adds a thread that
+     * compresses pieces and four that send them. A table with one shard uses all of these.
      *
      * <p>Default: the number of cores, but at most 4.
      *

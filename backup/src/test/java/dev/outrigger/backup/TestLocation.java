@@ -158,7 +158,7 @@ public final class TestLocation {
         return context(NODE, throttle, 2);
     }
 
-    private BackupContext context(String node, Throttle throttle, int parallelShards) {
+    public BackupContext context(String node, Throttle throttle, int parallelShards) {
         return new BackupContext(
                 node,
                 new WriterName(node),

@@ -119,7 +119,7 @@ class UnreadablePieceAtStoresTest {
     private ObjectStore failing(ObjectStore store, String error) {
         return (ObjectStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("read")
+                    if (method.getName().matches("read|readExpecting")
                             && arguments[0] instanceof ObjectName name
                             && name.value().equals(badPiece)) {
                         InputStream sector = new InputStream() {

@@ -34,6 +34,18 @@ public interface ObjectStore extends AutoCloseable {
     ObjectSink create(ObjectName name, long maxBytes) throws IOException;
 
     /**
+     * Writes a piece of an incremental backup, whose name must be free. A store that sends it makes no copy.
+     *
+     * @throws ObjectExistsException if an object of that name exists; it was not changed
+     */
+    default StoredObject putPiece(ObjectName name, ChunkedBytes content) throws IOException {
+        try (ObjectSink sink = create(name, content.length())) {
+            content.writeTo(sink);
+            return sink.commit();
+        }
+    }
+
+    /**
      * Writes a small object in one step if its name is free. This commits a backup: if several callers write the same name at once, exactly
      * one succeeds.
      *
@@ -75,6 +87,11 @@ public interface ObjectStore extends AutoCloseable {
      * Opens an object for reading, if it exists. The stream throws {@link EOFException} if the store gives fewer bytes than the object has.
      */
     Optional<InputStream> read(ObjectName name) throws IOException;
+
+    /** Opens an object as {@link #read(ObjectName)} does, but with a single request if it has the expected length. */
+    default Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
+        return read(name);
+    }
 
     /**
      * Reads the first bytes of an object, if it exists.
@@ -157,6 +174,12 @@ public interface ObjectStore extends AutoCloseable {
     default void forEachArchivable(String prefix, Visitor visitor) throws IOException {}
 
     /**
+     * Lists objects with a prefix that are certainly not archived, ascending by name, to save a call of {@link #status} for each. Any object may
+     * be left out. By default all are: in a directory, a listing costs more than those calls.
+     */
+    default void forEachReadable(String prefix, Visitor visitor) throws IOException {}
+
+    /**
      * Returns the directories or prefixes directly below this location, in no order. Leaves out those whose names no location can have.
      *
      * @param limit the maximum number of them
@@ -172,9 +195,17 @@ public interface ObjectStore extends AutoCloseable {
      */
     ObjectStore pieces() throws IOException;
 
-    /** Returns a permit for each object that may be opened before it is needed, shared by all users of a connection. Default: none. */
-    default Semaphore openAhead() {
-        return new Semaphore(0);
+    /**
+     * The limits for objects that are read before they are needed. All users of a connection share them.
+     *
+     * @param objects has a permit for each object that may be opened
+     * @param bytes has a permit for each byte that may be kept in memory
+     */
+    record ReadAhead(Semaphore objects, Semaphore bytes) {}
+
+    /** Returns how much may be read before it is needed. Default: nothing. */
+    default ReadAhead readAhead() {
+        return new ReadAhead(new Semaphore(0), new Semaphore(0));
     }
 
     /** Deletes an object, if it exists. */

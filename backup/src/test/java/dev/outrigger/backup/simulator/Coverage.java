@@ -21,6 +21,7 @@ final class Coverage {
         LISTED_PIECES,
         SHARED_PIECES,
         REMOVED_PIECES,
+        PIECES_MISSING_IN_LISTINGS,
         FILES_IN_DOUBT,
         /** A verification or a restore has found a damaged piece that another backup has too. */
         SHARED_DAMAGE_FOUND

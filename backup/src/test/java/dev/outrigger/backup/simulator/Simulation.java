@@ -32,6 +32,9 @@ final class Simulation {
     /** With a calendar, some backups share a day, and others not even a year. */
     private static final List<Integer> HOURS_OF_A_STEP = List.of(0, 0, 0, 0, 0, 1, 5, 13, 24, 100, 500, 3_000);
 
+    /** After how many changes a new piece appears in listings. */
+    private static final List<Integer> LISTING_DELAYS = List.of(0, 0, 0, 3, 20, 1_000);
+
     private static final List<Fault> OPERATION_FAULTS = List.of(
             Fault.KILLED_PROCESS,
             Fault.KILLED_WRITER,
@@ -86,6 +89,7 @@ final class Simulation {
         this.overtaking = new Overtaking(choices, this, actions, checks);
         this.lostRecipients = new LostRecipients(choices, this, checks);
         place.setClock(storeClock);
+        place.delayListingOfPieces(LISTING_DELAYS.get(seed / 8 % LISTING_DELAYS.size()));
         if (choices.oneIn(2)) {
             place.linkObjects(name -> BackupNames.idOfManifest(name).isPresent());
         }
@@ -174,6 +178,7 @@ final class Simulation {
             runOne();
         }
         overtaking.end();
+        place.delayListingOfPieces(0);
         storeFaults.setUnreachable(false);
         storeFaults.runLateWrites();
         checks.check(Deleter.OF_OTHERS);
@@ -182,6 +187,7 @@ final class Simulation {
         coverage.add(Coverage.Event.HISTORIES_WITH_INCREMENTS, hasIncrements ? 1 : 0);
         coverage.add(Coverage.Event.HISTORIES_WITH_A_CALENDAR, hasCalendar ? 1 : 0);
         coverage.add(Coverage.Event.REMOVED_PIECES, checks.pieces().removedCount());
+        coverage.add(Coverage.Event.PIECES_MISSING_IN_LISTINGS, place.unlistedPieces());
     }
 
     /** Makes a clock wrong, and gives a rule backups to choose from. The steps alone commit too few. */

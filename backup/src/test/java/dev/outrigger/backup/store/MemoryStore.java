@@ -208,6 +208,16 @@ public final class MemoryStore implements ObjectStore {
                 Operation.STAT, name.value(), () -> contents.find(name).map(Stored::modified));
     }
 
+    /** Leaves pieces out of listings until so many further objects of {@code pieces/} were written or removed. */
+    public void delayListingOfPieces(int changes) {
+        contents.pieces().listingDelay = changes;
+    }
+
+    /** Returns how often a listing has left out a piece. */
+    public long unlistedPieces() {
+        return contents.pieces().unlisted;
+    }
+
     /** Sets the clock of the store. */
     public void setClock(InstantSource clock) {
         contents.clock = clock;
@@ -258,6 +268,11 @@ public final class MemoryStore implements ObjectStore {
                 after = object.name().value();
             }
         } while (page.size() == PAGE);
+    }
+
+    @Override
+    public void forEachReadable(String prefix, Visitor visitor) throws IOException {
+        forEach(prefix, visitor);
     }
 
     @Override
@@ -338,6 +353,8 @@ public final class MemoryStore implements ObjectStore {
         private final List<String> disturbedLinks = new CopyOnWriteArrayList<>();
         private volatile Predicate<ObjectName> linked = name -> false;
         private volatile long changes;
+        private volatile int listingDelay;
+        private volatile long unlisted;
         private volatile InstantSource clock = InstantSource.system();
 
         private Contents pieces;
@@ -381,11 +398,19 @@ public final class MemoryStore implements ObjectStore {
                 if (!name.startsWith(request.prefix()) || found.size() == request.limit()) {
                     break;
                 }
-                if (name.compareTo(request.after()) > 0) {
+                if (isTooNew(stored.metadata())) {
+                    unlisted++;
+                } else if (name.compareTo(request.after()) > 0) {
                     found.add(stored.metadata());
                 }
             }
             return found;
+        }
+
+        private boolean isTooNew(StoredObject object) {
+            return listingDelay > 0
+                    && object.name().value().contains(".zst")
+                    && Long.parseLong(object.version().substring(1)) > changes - listingDelay;
         }
 
         synchronized boolean remove(ObjectName name) {

@@ -104,7 +104,8 @@ public final class AssignedShardBackup {
     private void archive(List<ShardSnapshot> led, Instant takenAt) throws Exception {
         List<ShardSnapshot> shards = new ArrayList<>();
         for (ShardSnapshot shard : led) {
-            Optional<WrittenShard> kept = earlier.find(shard.description(), repository);
+            Optional<WrittenShard> kept = earlier.find(
+                    shard.description(), repository, context.pieces().spoolDirectory(), control);
             kept.ifPresentOrElse(there -> written.put(there.entry().id(), there), () -> shards.add(shard));
         }
         List<ListedShard> missing = ListedShard.list(shards, context.parallelShards());

@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.json.JsonFormatException;
@@ -14,6 +14,7 @@ import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -79,7 +80,8 @@ public final class ReusableShards {
      *
      * @param now describes the shard in a new snapshot. If its log is shorter, or unknown, the table may have been dropped and created again
      */
-    Optional<WrittenShard> find(ShardDescription now, BackupRepository repository)
+    Optional<WrittenShard> find(
+            ShardDescription now, BackupRepository repository, Path spoolDirectory, JobControl control)
             throws IOException, InterruptedException {
         Optional<WrittenShard> written =
                 Optional.ofNullable(shards.get(now.id())).filter(shard -> isEarlier(shard.description(), now));
@@ -87,24 +89,16 @@ public final class ReusableShards {
                         && repository
                                 .stat(written.get().stored().name())
                                 .equals(Optional.of(written.get().stored()))
-                        && hasItsPieces(written.get().entry(), repository)
+                        && hasItsPieces(written.get().entry(), repository, spoolDirectory, control)
                 ? written
                 : Optional.empty();
     }
 
     /** The coordinator finds a missing piece only before the commit, when it costs the whole backup. */
-    private static boolean hasItsPieces(ManifestShard shard, BackupRepository repository)
+    private static boolean hasItsPieces(
+            ManifestShard shard, BackupRepository repository, Path spoolDirectory, JobControl control)
             throws IOException, InterruptedException {
-        if (shard.pieces().isEmpty()) {
-            return true;
-        }
-        PieceStore pieces = repository.pieces();
-        return pieces.findDamage(
-                        shard,
-                        piece -> pieces.isUnchanged(piece)
-                                ? Optional.empty()
-                                : Optional.of(piece.name() + " has changed"))
-                .isEmpty();
+        return shard.pieces().isEmpty() || repository.pieces().isUnchanged(shard, spoolDirectory, control);
     }
 
     private static boolean isEarlier(ShardDescription written, ShardDescription now) {

@@ -14,7 +14,7 @@ import java.util.function.ToIntBiFunction;
  */
 public record PieceSettings(ToIntBiFunction<Location, RuleName> seriesLength, int maxPieceBytes, Path spoolDirectory) {
 
-    /** Four threads hold this much data and as much of an upload in 32 MiB, and each piece is one request. */
+    /** Eight pieces fit into 32 MiB, and each piece is one request. */
     public static final int MAX_PIECE_BYTES = 4 << 20;
 
     /** For a node whose own backups are whole. */

@@ -4,18 +4,22 @@ import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
+import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /** Verifies a table that an earlier attempt has completed. Reads every byte, of several files at once. Used by one thread. */
 final class ResumedTableVerifier {
@@ -82,19 +86,17 @@ final class ResumedTableVerifier {
             return true;
         }
         PieceStore pieces = attempt.repository().pieces();
-        PieceStore.Check check = piece -> {
-            control.throwIfStopped();
-            if (!pieces.isUnchanged(piece)) {
-                return Optional.of(piece.name() + " has changed");
-            }
-            return piece.name().writer().equals(attempt.request().id())
-                    ? pieces.findDamage(piece, transferControl)
-                    : Optional.empty();
-        };
-        List<Callable<Optional<String>>> checks = new ArrayList<>();
-        table.shards().forEach(shard -> checks.add(() -> pieces.findDamage(shard, check)));
-        return new ShardThreads("verify", attempt.context().parallelShards())
-                .runIo(checks).stream().allMatch(Optional::isEmpty);
+        Path spoolDirectory = attempt.context().pieces().spoolDirectory();
+        Predicate<Piece> isOwn =
+                piece -> piece.name().writer().equals(attempt.request().id());
+        List<Callable<Boolean>> checks = new ArrayList<>();
+        for (ManifestShard shard : table.shards()) {
+            checks.add(() -> pieces.isUnchanged(shard, spoolDirectory, control)
+                    && pieces.findDamage(shard, isOwn, transferControl).isEmpty());
+        }
+        return !new ShardThreads("verify", attempt.context().parallelShards())
+                .runIo(checks)
+                .contains(false);
     }
 
     private Optional<StoredObject> findIntact(BackupFile file) throws IOException {

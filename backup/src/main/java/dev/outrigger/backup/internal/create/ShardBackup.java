@@ -11,6 +11,8 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ShardPieces;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.pieces.PieceWorkers;
 import dev.outrigger.backup.internal.pieces.PieceWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.series.SeriesBases;
@@ -75,7 +77,7 @@ public final class ShardBackup {
     }
 
     /**
-     * Writes shards, which are all that remains of the job's phase. If there are several, each is compressed by one thread.
+     * Writes shards, which are all that remains of the job's phase. If there are several archives, each is compressed by one thread.
      *
      * @param bases present if the backup is incremental
      * @throws StoreException if the store failed
@@ -93,12 +95,13 @@ public final class ShardBackup {
                 shards.size() > 1 ? context.compression().withWorkers(0) : context.compression(),
                 repository.files().recipients(),
                 new TransferControl(context.throttle(), control::transferred, control::throwIfStopped));
+        PieceWorkers workers = new PieceWorkers(context);
         List<Callable<Boolean>> work = new ArrayList<>();
         for (ListedShard shard : shards) {
             work.add(() -> {
                 Target target = new Target(header(table, shard), shard, names.shard(table, shard.id()), listener);
                 if (bases.isPresent()) {
-                    writePieces(writer, target, names.id(), bases.get());
+                    writePieces(writer, workers, target, names.id(), bases.get());
                 } else {
                     writeArchive(writer, target);
                 }
@@ -107,7 +110,9 @@ public final class ShardBackup {
         }
         // One thread more than may compress, since one mostly waits for the disk or the store.
         int compressors = context.parallelShards();
-        new ShardThreads("backup", compressors > 1 ? compressors + 1 : compressors).run(work);
+        try (workers) {
+            new ShardThreads("backup", compressors > 1 ? compressors + 1 : compressors).run(work);
+        }
     }
 
     private ArchiveHeader header(TableName table, ListedShard shard) {
@@ -132,14 +137,16 @@ public final class ShardBackup {
         }
     }
 
-    private void writePieces(ShardArchiveWriter writer, Target target, BackupId backup, SeriesBases bases)
+    private void writePieces(
+            ShardArchiveWriter writer, PieceWorkers workers, Target target, BackupId backup, SeriesBases bases)
             throws Exception {
         try (PieceWriter run = new PieceWriter(
                 context,
                 repository.pieces(),
-                bases.series(),
-                backup,
-                repository.files().recipients())) {
+                workers,
+                new SeriesFile.Member(bases.series(), backup),
+                repository.files().recipients(),
+                control)) {
             ArchiveSummary summary;
             compressing.acquire();
             try {
@@ -147,7 +154,6 @@ public final class ShardBackup {
                         bases.of(target.header().table(), target.shard().id());
                 summary = run.write(
                         base,
-                        control,
                         ShardArchiveWriter.tarBytes(target.shard().files()),
                         sink -> writer.write(
                                 sink, target.header(), target.shard().files()));

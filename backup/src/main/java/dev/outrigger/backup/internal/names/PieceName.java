@@ -50,13 +50,17 @@ public record PieceName(SeriesId series, BackupId writer, RunId run, long number
         return series + "~";
     }
 
+    /** Returns how the names of all pieces of this run begin. */
+    public String runPrefix() {
+        return prefix(series) + writer + "~" + run + "-";
+    }
+
     public PieceName withNumber(long other) {
         return new PieceName(series, writer, run, other, encrypted);
     }
 
     public ObjectName file() {
-        return new ObjectName(
-                prefix(series) + writer + "~" + run + "-" + number + ".zst" + (encrypted ? BackupNames.ENCRYPTED : ""));
+        return new ObjectName(runPrefix() + number + ".zst" + (encrypted ? BackupNames.ENCRYPTED : ""));
     }
 
     /** Returns the path of the piece, relative to the location. */

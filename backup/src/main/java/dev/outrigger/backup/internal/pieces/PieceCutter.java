@@ -27,25 +27,28 @@ final class PieceCutter implements TarSink {
     /** A tar below this fraction of a piece is not worth three objects. */
     private static final int TINY = 64;
 
-    private final RawPiece piece;
     private final Receiver receiver;
     private final int maxBytes;
     private final boolean isTiny;
+    private int pieceBytes;
     private boolean cutsAfterEntry;
 
     /** Stores the pieces. */
     interface Receiver {
 
-        /** Receives a piece, which is cleared afterwards. */
-        void accept(RawPiece piece) throws IOException;
+        /** Receives the next bytes of the current piece. */
+        void append(byte[] bytes, int offset, int count) throws IOException;
+
+        /** Ends the current piece, which is not empty. */
+        void cut() throws IOException;
 
         /** Returns the given numbers, with length and hash of the list. */
-        ArchiveSummary finish(long rawBytes, long entries);
+        ArchiveSummary finish(long rawBytes, long entries) throws IOException;
     }
 
     /** @param tarBytes the estimated length of the tar */
-    PieceCutter(RawPiece piece, Receiver receiver, int maxBytes, long tarBytes) {
-        this.piece = piece;
+    PieceCutter(Receiver receiver, int maxBytes, long tarBytes) {
+
         this.receiver = receiver;
         this.maxBytes = maxBytes;
         this.isTiny = tarBytes < maxBytes / TINY;
@@ -60,7 +63,7 @@ final class PieceCutter implements TarSink {
             return;
         }
         long entryBytes = header.length + contentBytes + (-contentBytes & (BLOCK_BYTES - 1));
-        if (piece.length() + entryBytes > maxBytes) {
+        if (pieceBytes + entryBytes > maxBytes) {
             cut();
         }
         write(header, header.length);
@@ -72,10 +75,11 @@ final class PieceCutter implements TarSink {
     @Override
     public void write(byte[] buffer, int length) throws IOException {
         for (int at = 0; at < length; ) {
-            int step = Math.min(length - at, maxBytes - piece.length());
-            piece.append(buffer, at, step);
+            int step = Math.min(length - at, maxBytes - pieceBytes);
+            receiver.append(buffer, at, step);
+            pieceBytes += step;
             at += step;
-            if (piece.length() == maxBytes) {
+            if (pieceBytes == maxBytes) {
                 cut();
             }
         }
@@ -104,9 +108,9 @@ final class PieceCutter implements TarSink {
     }
 
     private void cut() throws IOException {
-        if (piece.length() > 0) {
-            receiver.accept(piece);
-            piece.clear();
+        if (pieceBytes > 0) {
+            receiver.cut();
+            pieceBytes = 0;
         }
     }
 }

@@ -53,17 +53,22 @@ public final class PieceList implements Closeable {
         BackupFile file = shard.file();
         StoredFile stored = StoredFile.of(store, file.name());
         if (file.bytes() <= MAX_BYTES_IN_MEMORY) {
-            byte[] text = stored.read((int) file.bytes() + 1).orElseThrow(() -> missing(file));
-            require(file.matches(text.length, Sha256.of(text)), file);
-            return new PieceList(shard, new ByteArrayInputStream(text));
+            try (InputStream in = stored.open(file.bytes()).orElseThrow(() -> missing(file))) {
+                byte[] text = in.readNBytes((int) file.bytes() + 1);
+                require(file.matches(text.length, Sha256.of(text)), file);
+                return new PieceList(shard, new ByteArrayInputStream(text));
+            }
         }
         try {
-            require(file.matches(stored.open().orElseThrow(() -> missing(file)), TransferControl.NONE), file);
+            require(
+                    file.matches(stored.open(file.bytes()).orElseThrow(() -> missing(file)), TransferControl.NONE),
+                    file);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Interrupts.toIoException(e);
         }
-        return new PieceList(shard, new BufferedInputStream(stored.open().orElseThrow(() -> missing(file))));
+        return new PieceList(
+                shard, new BufferedInputStream(stored.open(file.bytes()).orElseThrow(() -> missing(file))));
     }
 
     private static CorruptArchiveException missing(BackupFile file) {

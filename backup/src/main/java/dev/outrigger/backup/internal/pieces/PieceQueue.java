@@ -1,133 +1,161 @@
 package dev.outrigger.backup.internal.pieces;
 
 import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.store.ChunkedBytes;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.concurrent.DaemonThreadPool;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
 
 /**
- * Opens the pieces of a list in order. An object store needs two round trips for each, so other threads open the next ones meanwhile. Used by
- * one thread.
+ * Opens the pieces of a list in order. From an object store, other threads fetch the next ones meanwhile. A piece for which no memory is left is
+ * only opened, which still saves the reader a round trip. Used by one thread.
  */
 final class PieceQueue implements Closeable {
 
-    private static final int MAX_AHEAD = 4;
+    private static final int THREADS = 4;
+
+    /** More than there are threads, so that these go on while the reader is busy. */
+    private static final int MAX_AHEAD = 2 * THREADS;
 
     private final PieceStore store;
     private final PieceList list;
-    private final Semaphore permits;
+    private final Predicate<Piece> wanted;
+    private final ObjectStore.ReadAhead limits;
+    private final DaemonThreadPool threads = DaemonThreadPool.of("pieces", THREADS);
+    private final Deque<Fetch> ahead = new ArrayDeque<>();
 
-    /** Each of them holds a permit. */
-    private final Deque<Opening> ahead = new ArrayDeque<>();
+    // The permits that this queue holds.
+    private int heldObjects;
+    private int heldBytes;
 
-    private final List<Thread> threads = new ArrayList<>();
-    private final ExecutorService executor = Executors.newFixedThreadPool(MAX_AHEAD, this::newThread);
+    /** The memory of the piece that the reader has now. */
+    private int currentBytes;
 
-    /** @param stored empty if the piece is missing; the receiver closes it */
+    /** @param stored empty if the piece is missing; the receiver closes it before it asks for the next */
     record Opened(Piece piece, Optional<InputStream> stored) {}
 
-    private record Opening(Piece piece, Future<Optional<InputStream>> stored) {}
+    /** @param bytes the memory that is reserved for the piece; 0 if it is only opened */
+    private record Fetch(Piece piece, int bytes, Future<Optional<InputStream>> stored) {}
 
     /** @param list closed with this queue */
-    PieceQueue(PieceStore store, PieceList list, Semaphore permits) {
+    PieceQueue(PieceStore store, PieceList list, Predicate<Piece> wanted, ObjectStore.ReadAhead limits) {
         this.store = store;
         this.list = list;
-        this.permits = permits;
+        this.wanted = wanted;
+        this.limits = limits;
     }
 
-    private Thread newThread(Runnable task) {
-        Thread thread = new Thread(task, "outrigger-pieces-" + (threads.size() + 1));
-        thread.setDaemon(true);
-        threads.add(thread);
-        return thread;
-    }
-
-    /** Returns the next piece; empty at the end. */
+    /** Returns the next wanted piece; empty at the end. */
     Optional<Opened> next() throws IOException {
-        openAhead();
-        Opening first = ahead.peek();
+        release(0, currentBytes);
+        currentBytes = 0;
+        fetchAhead();
+        Fetch first = ahead.peek();
         if (first == null) {
-            Optional<Piece> piece = list.next();
+            Optional<Piece> piece = nextWanted();
             return piece.isEmpty() ? Optional.empty() : Optional.of(new Opened(piece.get(), store.read(piece.get())));
         }
         Opened opened = new Opened(first.piece(), await(first));
-        ahead.remove();
-        permits.release();
+        currentBytes = ahead.remove().bytes();
+        release(1, 0);
         return Optional.of(opened);
     }
 
-    private void openAhead() throws IOException {
-        while (ahead.size() < MAX_AHEAD && permits.tryAcquire()) {
-            int before = ahead.size();
-            try {
-                Optional<Piece> piece = list.next();
-                if (piece.isEmpty()) {
-                    return;
-                }
-                ahead.add(new Opening(piece.get(), executor.submit(() -> store.read(piece.get()))));
-            } finally {
-                permits.release(ahead.size() > before ? 0 : 1);
+    private Optional<Piece> nextWanted() throws IOException {
+        Optional<Piece> piece = list.next();
+        while (piece.isPresent() && !wanted.test(piece.get())) {
+            piece = list.next();
+        }
+        return piece;
+    }
+
+    private void fetchAhead() throws IOException {
+        while (ahead.size() < MAX_AHEAD && limits.objects().tryAcquire()) {
+            heldObjects++;
+            Optional<Piece> piece = nextWanted();
+            if (piece.isEmpty()) {
+                release(1, 0);
+                return;
             }
+            int bytes = reserveMemory(piece.get());
+            FutureTask<Optional<InputStream>> task = new FutureTask<>(() -> fetch(piece.get(), bytes));
+            ahead.add(new Fetch(piece.get(), bytes, task));
+            threads.execute(task);
         }
     }
 
-    private static Optional<InputStream> await(Opening opening) throws IOException {
+    /** Returns the reserved bytes: none, or one more than the piece has, which shows the reader an object that is too long. */
+    private int reserveMemory(Piece piece) {
+        int bytes = (int) Math.min(Integer.MAX_VALUE - 1, piece.bytes()) + 1;
+        if (!limits.bytes().tryAcquire(bytes)) {
+            return 0;
+        }
+        heldBytes += bytes;
+        return bytes;
+    }
+
+    private void release(int objects, int bytes) {
+        heldObjects -= objects;
+        heldBytes -= bytes;
+        limits.objects().release(objects);
+        limits.bytes().release(bytes);
+    }
+
+    private Optional<InputStream> fetch(Piece piece, int bytes) throws IOException {
+        Optional<InputStream> stored = store.read(piece);
+        if (stored.isEmpty() || bytes == 0) {
+            return stored;
+        }
+        try (InputStream in = stored.get()) {
+            return Optional.of(ChunkedBytes.read(in, bytes).open());
+        }
+    }
+
+    private static Optional<InputStream> await(Fetch fetch) throws IOException {
         try {
-            return opening.stored().get();
+            return fetch.stored().get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Interrupts.toIoException(e);
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            if (e.getCause() instanceof RuntimeException runtime) {
-                throw runtime;
-            }
-            throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
+            throw TaskFailure.rethrow(e.getCause());
         }
     }
 
     /** Ends the threads, and closes the pieces that they have opened in vain. */
     @Override
     public void close() throws IOException {
-        executor.shutdownNow();
-        boolean interrupted = Thread.interrupted();
-        for (Thread thread : threads) {
-            while (thread.isAlive()) {
-                try {
-                    thread.join();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
+        try (list) {
+            threads.shutdownNow();
+            threads.join(() -> {});
+            boolean interrupted = Thread.interrupted();
+            ahead.forEach(PieceQueue::discard);
+            if (interrupted) {
+                Thread.currentThread().interrupt();
             }
+        } finally {
+            ahead.clear();
+            currentBytes = 0;
+            release(heldObjects, heldBytes);
         }
-        ahead.forEach(PieceQueue::discard);
-        permits.release(ahead.size());
-        ahead.clear();
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        list.close();
     }
 
-    private static void discard(Opening opening) {
+    private static void discard(Fetch fetch) {
         try {
-            Optional<InputStream> stored = opening.stored().isDone() ? await(opening) : Optional.empty();
+            Optional<InputStream> stored = fetch.stored().isDone() ? await(fetch) : Optional.empty();
             if (stored.isPresent()) {
                 stored.get().close();
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
             // Nobody needs this piece any more, and the reader has a failure of its own.
         }
     }

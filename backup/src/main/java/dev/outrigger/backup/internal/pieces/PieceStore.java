@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.pieces;
 
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -10,9 +11,9 @@ import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCaveat;
@@ -20,11 +21,13 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
@@ -118,9 +121,23 @@ public final class PieceStore {
         return store.modifiedAt(name.file());
     }
 
-    /** Tells whether a piece is still the object that was written, and can be read now. */
-    public boolean isUnchanged(Piece piece) throws IOException {
-        return status(piece).filter(piece::isUnchanged).isPresent();
+    /** Tells whether the list of a shard is intact, and each of its pieces is still the object that was written, and can be read now. */
+    public boolean isUnchanged(ManifestShard shard, Path spoolDirectory, JobControl control)
+            throws IOException, InterruptedException {
+        try (ListedPieces listed = listed(spoolDirectory, control)) {
+            Check check = piece -> {
+                control.throwIfStopped();
+                return listed.confirm(piece)
+                                || status(piece).filter(piece::isUnchanged).isPresent()
+                        ? Optional.empty()
+                        : Optional.of(piece.differs());
+            };
+            return findDamage(shard, check).isEmpty();
+        }
+    }
+
+    ListedPieces listed(Path spoolDirectory, JobControl control) {
+        return new ListedPieces(store, spoolDirectory, control);
     }
 
     Optional<ObjectStatus> status(Piece piece) throws IOException {
@@ -162,7 +179,27 @@ public final class PieceStore {
     /** Reads every stored byte of a piece, and returns the reason if it is damaged. Needs no key. */
     public Optional<String> findDamage(Piece piece, TransferControl transferControl)
             throws IOException, InterruptedException {
-        Optional<InputStream> stored = read(piece);
+        return compare(piece, read(piece), transferControl);
+    }
+
+    /** Reads the list of a shard and every stored byte of the wanted pieces, and returns the reason of the first damage. Needs no key. */
+    public Optional<String> findDamage(ManifestShard shard, Predicate<Piece> wanted, TransferControl transferControl)
+            throws IOException, InterruptedException {
+        try (PieceQueue queue = new PieceQueue(this, list(shard), wanted, store.readAhead())) {
+            for (Optional<PieceQueue.Opened> next = queue.next(); next.isPresent(); next = queue.next()) {
+                Optional<String> damage = compare(next.get().piece(), next.get().stored(), transferControl);
+                if (damage.isPresent()) {
+                    return damage;
+                }
+            }
+            return Optional.empty();
+        } catch (CorruptArchiveException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Optional<String> compare(Piece piece, Optional<InputStream> stored, TransferControl transferControl)
+            throws IOException, InterruptedException {
         if (stored.isEmpty()) {
             return Optional.of(piece.missing());
         }
@@ -176,12 +213,12 @@ public final class PieceStore {
      * @throws CorruptArchiveException if its list is missing, or differs from the manifest's hash
      */
     public PieceInput open(ManifestShard shard, UnaryOperator<InputStream> decryption) throws IOException {
-        return new PieceInput(this, new PieceQueue(this, list(shard), store.openAhead()), decryption);
+        return new PieceInput(this, new PieceQueue(this, list(shard), piece -> true, store.readAhead()), decryption);
     }
 
     Optional<InputStream> read(Piece piece) throws IOException {
         try {
-            return StoredFile.of(store, piece).open();
+            return StoredFile.of(store, piece).open(piece.bytes());
         } catch (ArchivedObjectsException e) {
             throw archived(piece.name().series(), e);
         }
@@ -197,8 +234,8 @@ public final class PieceStore {
                 cause);
     }
 
-    ObjectSink create(PieceName name, long maxBytes) throws IOException {
-        return store.create(name.file(), maxBytes);
+    StoredObject put(PieceName name, ChunkedBytes content) throws IOException {
+        return store.putPiece(name.file(), content);
     }
 
     Mac ids(SeriesId series) {

@@ -1,36 +1,31 @@
 package dev.outrigger.backup.internal.pieces;
 
-import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
-import dev.outrigger.backup.internal.archive.tar.CompressedOutput;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.archive.tar.Digests;
 import dev.outrigger.backup.internal.archive.tar.TarSink;
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.manifest.ShardPieces;
-import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RunId;
-import dev.outrigger.backup.internal.names.SeriesId;
-import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.ObjectStatus;
+import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
-import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.log.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import javax.crypto.Mac;
 
 /**
  * Writes one run: those pieces of a shard that its base lacks, and the text of its list. Only the content decides whether a piece is used
@@ -38,42 +33,48 @@ import java.util.Set;
  */
 public final class PieceWriter implements Closeable {
 
-    private static final Log LOG = Log.of("outrigger.backup");
-
     /** For the bases of all threads together: 8 MiB of memory, and up to 4 TB of data. */
     private static final int MAX_BASE_PIECES = 1 << 20;
 
-    /** More than compression and encryption add to a piece: this fraction of it, and the header of age for 16 recipients. */
-    private static final int OVERHEAD = 128;
-
-    private static final int MAX_HEADER_BYTES = 4096;
+    /** How far the tar may be ahead of a piece that is still being sent. Unchanged pieces wait there, and need only their lines. */
+    private static final int MAX_WAITING_PIECES = 256;
 
     private final BackupContext context;
     private final PieceStore store;
-    private final Recipients recipients;
-
+    private final PieceWorkers workers;
+    private final JobControl control;
+    private final PieceName first;
+    private final BaseCheck check;
+    private final PieceUploads uploads;
     private final Spool list;
     private final MessageDigest listHash = Digests.sha256();
     private final Set<RunId> runs = new LinkedHashSet<>();
 
-    /** The name of the next piece that is written. */
-    private PieceName next;
+    /** The piece that is being read. */
+    private PieceBuffer buffer;
 
     private long bytes;
     private long addedBytes;
-    private long lostPieces;
-    private boolean hasReadReplaced;
-    private Optional<String> damage = Optional.empty();
 
-    /** @param backup whose member file in the series is written */
+    /** @param member whose file in the series is written */
     public PieceWriter(
-            BackupContext context, PieceStore store, SeriesId series, BackupId backup, Recipients recipients) {
+            BackupContext context,
+            PieceStore store,
+            PieceWorkers workers,
+            SeriesFile.Member member,
+            Recipients recipients,
+            JobControl control) {
         this.context = context;
         this.store = store;
-        this.recipients = recipients;
-
+        this.workers = workers;
+        this.control = control;
+        this.first =
+                new PieceName(member.series(), member.id(), RunId.create(context.random()), 0, recipients.encrypt());
+        this.check = new BaseCheck(store, member.id());
+        this.uploads =
+                new PieceUploads(store, workers, context.compression().withWorkers(0), recipients, control, first);
         this.list = new Spool(context.pieces().spoolDirectory());
-        this.next = new PieceName(series, backup, RunId.create(context.random()), 0, recipients.encrypt());
+        this.buffer = workers.newBuffer();
     }
 
     /** Produces the tar of a shard. */
@@ -89,13 +90,20 @@ public final class PieceWriter implements Closeable {
      * @param tarBytes the estimated length of the tar
      * @return the lengths of the tar, with length and hash of the list
      */
-    public ArchiveSummary write(Optional<ManifestShard> earlier, JobControl control, long tarBytes, Tar tar)
+    public ArchiveSummary write(Optional<ManifestShard> earlier, long tarBytes, Tar tar)
             throws IOException, InterruptedException {
-        try (BaseList base = new BaseList(context.pieces().spoolDirectory())) {
+        Path spoolDirectory = context.pieces().spoolDirectory();
+        try (BaseList base = new BaseList(spoolDirectory);
+                ListedPieces listed = store.listed(spoolDirectory, control)) {
             if (earlier.isPresent()) {
-                load(base, earlier.get(), control);
+                load(base, earlier.get());
             }
-            return tar.writeTo(sink(base, tarBytes));
+            try {
+                return tar.writeTo(sink(base, listed, tarBytes));
+            } finally {
+                buffer.release();
+                uploads.stop();
+            }
         } catch (StoreFullException e) {
             discard(e);
             throw e;
@@ -103,11 +111,11 @@ public final class PieceWriter implements Closeable {
     }
 
     /** If the list is gone or unusable, the shard is sent whole. */
-    private void load(BaseList base, ManifestShard earlier, JobControl control) throws IOException {
+    private void load(BaseList base, ManifestShard earlier) throws IOException {
         try (PieceList pieces = store.list(earlier)) {
             base.load(pieces, MAX_BASE_PIECES / Math.max(1, context.parallelShards()));
         } catch (CorruptArchiveException e) {
-            damage = Optional.of(String.valueOf(e.getMessage()));
+            check.addDamage(String.valueOf(e.getMessage()));
             control.log("shard " + earlier.describe() + " is sent whole: " + e.getMessage());
         } catch (StoreException e) {
             if (!e.isPermanent() && !(e instanceof FailedReadException failed && failed.persists())) {
@@ -118,89 +126,59 @@ public final class PieceWriter implements Closeable {
         }
     }
 
-    private TarSink sink(BaseList base, long tarBytes) {
-        int maxBytes = context.pieces().maxPieceBytes();
+    private TarSink sink(BaseList base, ListedPieces listed, long tarBytes) {
+        Mac ids = store.ids(first.series());
         PieceCutter.Receiver receiver = new PieceCutter.Receiver() {
             @Override
-            public void accept(RawPiece piece) throws IOException {
-                add(piece, base);
+            public void append(byte[] data, int offset, int count) throws IOException {
+                ids.update(data, offset, count); // While the data is in the core's cache.
+                buffer.append(data, offset, count);
             }
 
             @Override
-            public ArchiveSummary finish(long rawBytes, long entries) {
+            public void cut() throws IOException {
+                add(new Sha256(HexFormat.of().formatHex(ids.doFinal())), base, listed);
+                addLines(MAX_WAITING_PIECES);
+            }
+
+            @Override
+            public ArchiveSummary finish(long rawBytes, long entries) throws IOException {
+                addLines(0);
                 return new ArchiveSummary(list.length(), Digests.hex(listHash), rawBytes, entries);
             }
         };
-        return new PieceCutter(new RawPiece(store.ids(next.series()), maxBytes), receiver, maxBytes, tarBytes);
+        return new PieceCutter(receiver, context.pieces().maxPieceBytes(), tarBytes);
     }
 
-    private void add(RawPiece raw, BaseList base) throws IOException {
-        Sha256 id = raw.finishId();
-        Optional<Piece> known = base.find(id, raw.length());
-        Piece piece = known.isPresent() && isUsable(known.get()) ? known.get() : write(raw, id);
-        byte[] line = piece.line();
-        list.append(line);
-        listHash.update(line);
-        runs.add(piece.name().run());
-        bytes += piece.bytes();
+    private void add(Sha256 id, BaseList base, ListedPieces listed) throws IOException {
+        PieceBuffer next = workers.newBuffer();
+        Optional<Piece> known = base.find(id, buffer.length());
+        if (known.isEmpty()) {
+            uploads.send(buffer, id);
+        } else if (listed.confirm(known.get())) {
+            uploads.reuse(buffer, known.get());
+        } else {
+            uploads.reuseOrSend(buffer, known.get(), check);
+        }
+        buffer = next;
     }
 
-    private boolean isUsable(Piece piece) throws IOException {
-        try {
-            Optional<ObjectStatus> found = store.status(piece);
-            if (found.filter(piece::isUnchanged).isPresent()) {
-                return true;
-            }
-            if (damage.isEmpty()) {
-                damage = findDamage(piece, found);
-            }
-        } catch (FailedReadException e) {
-            if (!e.persists()) {
-                throw e;
-            }
-        }
-        if (lostPieces++ == 0) {
-            LOG.warn(
-                    "Backup {}: {} is missing, replaced or archived. Such pieces are sent again; verify the earlier backups",
-                    next.writer(),
-                    piece.name());
-        }
-        return false;
-    }
-
-    /** Another version is no damage by itself: all pieces have one after a copy of the location. So only the first such piece is read. */
-    private Optional<String> findDamage(Piece piece, Optional<ObjectStatus> found) throws IOException {
-        Optional<String> visible = piece.findDamage(found.map(ObjectStatus::object));
-        if (visible.isPresent() || hasReadReplaced || found.orElseThrow().archived()) {
-            return visible;
-        }
-        hasReadReplaced = true;
-        try {
-            return store.findDamage(piece, TransferControl.NONE);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
+    /** Adds the pieces that are at the location to the list, and waits until at most so many are left. */
+    private void addLines(int maxWaiting) throws IOException {
+        for (Optional<Piece> next = uploads.poll(maxWaiting); next.isPresent(); next = uploads.poll(maxWaiting)) {
+            Piece piece = next.get();
+            byte[] line = piece.line();
+            list.append(line);
+            listHash.update(line);
+            runs.add(piece.name().run());
+            bytes += piece.bytes();
+            addedBytes += piece.name().run().equals(first.run()) ? piece.bytes() : 0;
         }
     }
 
     /** Returns the first damage that was found in the base, after the tar has ended. This run does not rest on it. */
     public Optional<String> damageOfBase() {
-        return damage;
-    }
-
-    private Piece write(RawPiece raw, Sha256 id) throws IOException {
-        PieceName name = next;
-        next = name.withNumber(name.number() + 1);
-        try (ObjectSink sink = store.create(name, raw.length() + raw.length() / OVERHEAD + MAX_HEADER_BYTES);
-                CompressedOutput out =
-                        new CompressedOutput(sink, context.compression().withWorkers(0), recipients, raw.length())) {
-            raw.writeTo(out);
-            ArchiveSummary written = out.finish(new byte[0], raw.length(), 0);
-            StoredObject stored = sink.commit().requireBytes(written.bytes());
-            addedBytes += stored.bytes();
-            return new Piece(
-                    name, stored.bytes(), new Sha256(written.sha256()), raw.length(), id, Piece.versionOf(stored));
-        }
+        return check.damage();
     }
 
     /** Writes the text of the list, after the tar has ended. */
@@ -210,7 +188,7 @@ public final class PieceWriter implements Closeable {
 
     /** Returns what the manifest says about the list, after the tar has ended. */
     public ShardPieces pieces() {
-        return new ShardPieces(next.series(), List.copyOf(runs), bytes, addedBytes);
+        return new ShardPieces(first.series(), List.copyOf(runs), bytes, addedBytes);
     }
 
     /**
@@ -219,9 +197,7 @@ public final class PieceWriter implements Closeable {
      */
     public void discard(StoreFullException reason) {
         try {
-            for (long number = 0; number < next.number(); number++) {
-                store.remove(next.withNumber(number));
-            }
+            uploads.removeAll();
         } catch (IOException e) {
             reason.addSuppressed(e);
         }

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of a list: in memory, or in a temporary file once they are long. The file has no name, so a crash leaves nothing. Used by one thread. */
+/** A list or a listing: in memory, or in a temporary file once it is long. The file has no name, so a crash leaves nothing. Used by one thread. */
 final class Spool implements Closeable {
 
     private static final int MAX_BYTES_IN_MEMORY = 256 << 10;

@@ -62,8 +62,17 @@ public final class StoredFile {
 
     /** Opens the file, if it exists. */
     public Optional<InputStream> open() throws IOException {
+        return open(() -> store.read(name));
+    }
+
+    /** See {@link ObjectStore#readExpecting}. */
+    Optional<InputStream> open(long expectedBytes) throws IOException {
+        return open(() -> store.readExpecting(name, expectedBytes));
+    }
+
+    private Optional<InputStream> open(Read<Optional<InputStream>> request) throws IOException {
         try {
-            return store.read(name).map(Content::new);
+            return request.run().map(Content::new);
         } catch (StoreException | EOFException e) {
             throw named(e, () -> readUntil(1));
         }

@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 
 /** A store that passes reads on to another one. A subclass decides what happens instead of each write. */
 public abstract class ReadingStore implements ObjectStore {
@@ -51,6 +50,11 @@ public abstract class ReadingStore implements ObjectStore {
     }
 
     @Override
+    public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
+        return store.readExpecting(name, bytes);
+    }
+
+    @Override
     public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
         return store.list(prefix, after, limit);
     }
@@ -71,13 +75,18 @@ public abstract class ReadingStore implements ObjectStore {
     }
 
     @Override
+    public void forEachReadable(String prefix, Visitor visitor) throws IOException {
+        store.forEachReadable(prefix, visitor);
+    }
+
+    @Override
     public List<Location> children(int limit) throws IOException {
         return store.children(limit);
     }
 
     @Override
-    public Semaphore openAhead() {
-        return store.openAhead();
+    public ReadAhead readAhead() {
+        return store.readAhead();
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ShardPieces;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
-import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.DataFiles;
@@ -220,8 +219,7 @@ public final class Verification {
     private Optional<String> readStored(BackupPart part) throws IOException, InterruptedException {
         TransferControl transfer = new TransferControl(throttle, progressOf(part), control::throwIfStopped);
         if (part.shard().flatMap(ManifestShard::pieces).isPresent()) {
-            PieceStore pieces = repository.pieces();
-            return pieces.findDamage(part.shard().orElseThrow(), piece -> pieces.findDamage(piece, transfer));
+            return repository.pieces().findDamage(part.shard().orElseThrow(), piece -> true, transfer);
         }
         return files.matchesHash(part.file(), transfer)
                 ? Optional.empty()

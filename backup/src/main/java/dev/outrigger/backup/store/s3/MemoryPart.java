@@ -1,10 +1,8 @@
 package dev.outrigger.backup.store.s3;
 
-import java.io.ByteArrayInputStream;
+import dev.outrigger.backup.store.ChunkedBytes;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** A part in memory. The bytes are in chunks, so that the buffer grows without copying and without unused memory. */
@@ -13,7 +11,6 @@ final class MemoryPart extends PartBuffer {
     private static final int CHUNK_BYTES = 256 * 1024;
 
     private final List<byte[]> chunks = new ArrayList<>();
-    private final int chunkBytes;
 
     /** Gives back what was reserved for this part. */
     private Runnable release;
@@ -23,26 +20,26 @@ final class MemoryPart extends PartBuffer {
      */
     MemoryPart(long capacity, Runnable release) {
         super(capacity);
-        this.chunkBytes = CHUNK_BYTES;
+
         this.release = release;
     }
 
-    /** Creates a part with its content. */
-    MemoryPart(byte[] content) {
-        super(content.length);
-        this.chunkBytes = Math.max(content.length, 1);
-        this.release = () -> {};
-        chunks.add(content);
-        count(content, 0, content.length);
+    /** Creates a part that is full with its content. */
+    MemoryPart(ChunkedBytes content) {
+        this(content.length(), () -> {});
+        chunks.addAll(content.chunks());
+        for (int i = 0; i < chunks.size(); i++) {
+            count(chunks.get(i), 0, content.lengthOf(i));
+        }
     }
 
     @Override
     void store(byte[] source, int offset, int count, long position) {
         int end = (int) position + count;
         for (int to = (int) position, from = offset; to < end; ) {
-            int at = to % chunkBytes;
-            int step = Math.min(end - to, chunkBytes - at);
-            System.arraycopy(source, from, chunk(to / chunkBytes), at, step);
+            int at = to % CHUNK_BYTES;
+            int step = Math.min(end - to, CHUNK_BYTES - at);
+            System.arraycopy(source, from, chunk(to / CHUNK_BYTES), at, step);
             from += step;
             to += step;
         }
@@ -50,18 +47,14 @@ final class MemoryPart extends PartBuffer {
 
     private byte[] chunk(int index) {
         if (index == chunks.size()) {
-            chunks.add(new byte[chunkBytes]);
+            chunks.add(new byte[CHUNK_BYTES]);
         }
         return chunks.get(index);
     }
 
     @Override
     InputStream open() {
-        List<InputStream> content = new ArrayList<>();
-        for (long left = length(); left > 0; left -= chunkBytes) {
-            content.add(new ByteArrayInputStream(chunks.get(content.size()), 0, (int) Math.min(left, chunkBytes)));
-        }
-        return new SequenceInputStream(Collections.enumeration(content));
+        return new ChunkedBytes(chunks, length()).open();
     }
 
     @Override

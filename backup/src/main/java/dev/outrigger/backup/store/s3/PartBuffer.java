@@ -1,10 +1,12 @@
 package dev.outrigger.backup.store.s3;
 
+import dev.outrigger.backup.store.ChunkedBytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.List;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** The body of one request, which can be sent several times. The next request uses the same buffer. Used by one thread. */
@@ -21,7 +23,7 @@ abstract sealed class PartBuffer implements AutoCloseable permits MemoryPart, Sp
 
     /** Returns a buffer with the given content. Does not copy it. */
     static PartBuffer of(byte[] content) {
-        return new MemoryPart(content);
+        return new MemoryPart(new ChunkedBytes(List.of(content), content.length));
     }
 
     private static MessageDigest newMd5() {

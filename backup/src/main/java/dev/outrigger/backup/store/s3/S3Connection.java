@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import java.net.URI;
@@ -33,22 +34,26 @@ public final class S3Connection implements AutoCloseable {
     /** A store that keeps answering may take this many request timeouts to complete an upload. */
     private static final int TIMEOUTS_OF_COMPLETION = 60;
 
+    private static final int READ_AHEAD_BYTES = 16 << 20;
+
     private final SdkHttpClient http;
     private final ScheduledExecutorService timer;
     private final CredentialSource credentials;
     private final S3Client client;
     private final S3Settings settings;
     private final PartBuffers buffers;
+    private final KnownLengths lengths = new KnownLengths();
 
     /** For half of the connections, so that a reader always gets one for the object that it needs now. */
-    private final Semaphore openAhead;
+    private final ObjectStore.ReadAhead readAhead;
 
     private final Map<String, BucketCaveats> caveats = new ConcurrentHashMap<>();
 
     private S3Connection(S3Settings settings, PartBuffers buffers, S3Environment environment) throws StoreException {
         this.settings = settings;
         this.buffers = buffers;
-        this.openAhead = new Semaphore(settings.maxConnections() / 2);
+        this.readAhead = new ObjectStore.ReadAhead(
+                new Semaphore(settings.maxConnections() / 2), new Semaphore(READ_AHEAD_BYTES));
         // Neither has a thread or a socket before the first request, so a failure here leaves nothing.
         this.http = new S3HttpClient(settings, new Proxies(environment));
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -148,8 +153,12 @@ public final class S3Connection implements AutoCloseable {
         return buffers;
     }
 
-    Semaphore openAhead() {
-        return openAhead;
+    KnownLengths lengths() {
+        return lengths;
+    }
+
+    ObjectStore.ReadAhead readAhead() {
+        return readAhead;
     }
 
     BucketCaveats caveats(String bucket) {

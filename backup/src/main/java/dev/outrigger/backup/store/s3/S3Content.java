@@ -2,6 +2,7 @@ package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ExactInputStream;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
@@ -45,15 +46,36 @@ final class S3Content implements ResumingInputStream.Source {
                 throw new EOFException("object: " + known.name() + " has " + received.bytes()
                         + " bytes by one reply (expected: " + known.bytes() + ", by another)");
             }
-            return new ResumingInputStream(
-                    received,
-                    new ExactInputStream(content, received, 0, content::abort),
-                    new S3Content(bucket, received, eTag),
-                    bucket.connection().settings().attempts());
+            return resuming(bucket, received, content);
         } catch (IOException e) {
             content.abort();
             throw e;
         }
+    }
+
+    /**
+     * Opens an object whose length is known without a request. Empty if the response has another length, or none.
+     *
+     * @throws SdkException if the store refuses the request
+     */
+    static Optional<InputStream> openIfLengthIs(S3Bucket bucket, ObjectName name, long bytes) {
+        ResponseInputStream<GetObjectResponse> content = bucket.get(name, get -> {});
+        Long length = content.response().contentLength();
+        Optional<String> version = S3Bucket.version(content.response().eTag());
+        if (length == null || length != bytes || version.isEmpty()) {
+            content.abort();
+            return Optional.empty();
+        }
+        return Optional.of(resuming(bucket, new StoredObject(name, bytes, version.get()), content));
+    }
+
+    private static InputStream resuming(
+            S3Bucket bucket, StoredObject object, ResponseInputStream<GetObjectResponse> content) {
+        return new ResumingInputStream(
+                object,
+                new ExactInputStream(content, object, 0, content::abort),
+                new S3Content(bucket, object, content.response().eTag()),
+                bucket.connection().settings().attempts());
     }
 
     /** Compares the version too, because some stores ignore the condition. */

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Writes an object into a bucket. An object that fits into one part is one request, sent by {@link #commit}. A larger one is a multipart
- * upload: the writing thread sends each part as soon as more data follows. Buffers one part. Only
- * these objects, the archives, get the storage class of the settings.
+ * upload: the writing thread sends each part as soon as more data follows. Buffers one part. These
+ * objects, the archives and the lists of pieces, get the storage class of the settings.
  */
 final class S3Sink extends ObjectSink {
 

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.ListRequest;
 import dev.outrigger.backup.store.Location;
@@ -26,7 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
@@ -40,11 +41,16 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  */
 public final class S3Store implements ObjectStore {
 
+    /** The cheaper storage classes bill a smaller object as if it had this length. */
+    private static final int MIN_BILLED_BYTES = 128 << 10;
+
     private final S3Bucket bucket;
     private final S3ConditionalWrites writes;
+    private final KnownLengths lengths;
 
     public S3Store(S3Connection connection, S3Location location) {
         this.bucket = new S3Bucket(connection, location);
+        this.lengths = connection.lengths();
         this.writes = new S3ConditionalWrites(bucket, Optional.empty());
     }
 
@@ -55,9 +61,16 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
+    public StoredObject putPiece(ObjectName name, ChunkedBytes content) throws IOException {
+        Optional<String> storageClass =
+                bucket.connection().settings().storageClass().filter(any -> content.length() >= MIN_BILLED_BYTES);
+        return putIfAbsent(name, new MemoryPart(content), new S3ConditionalWrites(bucket, storageClass));
+    }
+
+    @Override
     public StoredObject putIfAbsent(ObjectName name, byte[] content) throws IOException {
         SmallContent.check(name, content);
-        return putIfAbsent(name, PartBuffer.of(content), writes);
+        return lengths.note(bucket.location(), putIfAbsent(name, PartBuffer.of(content), writes));
     }
 
     /** Checks for an existing object before the write, if the host accepts stores without conditional writes. */
@@ -78,7 +91,7 @@ public final class S3Store implements ObjectStore {
     @Override
     public StoredObject replace(ObjectName name, byte[] content) throws IOException {
         SmallContent.check(name, content);
-        return writes.replace(name, PartBuffer.of(content));
+        return lengths.note(bucket.location(), writes.replace(name, PartBuffer.of(content)));
     }
 
     @Override
@@ -111,7 +124,7 @@ public final class S3Store implements ObjectStore {
     }
 
     private StoredObject toStoredObject(ObjectName name, HeadObjectResponse head) throws IOException {
-        return bucket.toStoredObject(name, head.contentLength(), head.eTag());
+        return lengths.note(bucket.location(), bucket.toStoredObject(name, head.contentLength(), head.eTag()));
     }
 
     @Override
@@ -121,6 +134,12 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public Optional<InputStream> read(ObjectName name) throws IOException {
+        Optional<Long> length = lengths.of(bucket.location(), name);
+        return length.isPresent() ? readExpecting(name, length.get()) : askAndRead(name);
+    }
+
+    private Optional<InputStream> askAndRead(ObjectName name) throws IOException {
+        lengths.forget(bucket.location(), name);
         Optional<StoredObject> known = stat(name);
         if (known.isEmpty()) {
             return Optional.empty();
@@ -135,6 +154,22 @@ public final class S3Store implements ObjectStore {
                     ? new ArchivedObjectsException(List.of(name))
                     : bucket.failure(S3Operation.GET_OBJECT, e);
         }
+    }
+
+    /** After another length or a refusal, only more requests tell a damaged or missing object from a fault of the store. */
+    @Override
+    public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
+        try {
+            Optional<InputStream> content = S3Content.openIfLengthIs(bucket, name, bytes);
+            if (content.isPresent()) {
+                return content;
+            }
+        } catch (SdkException e) {
+            if (!S3Errors.isClientError(e)) {
+                throw bucket.failure(S3Operation.GET_OBJECT, e);
+            }
+        }
+        return askAndRead(name);
     }
 
     @Override
@@ -161,12 +196,21 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public void forEachArchivable(String prefix, Visitor visitor) throws IOException {
+        forEachOfClass(prefix, S3Lookup::isArchivable, visitor);
+    }
+
+    @Override
+    public void forEachReadable(String prefix, Visitor visitor) throws IOException {
+        forEachOfClass(prefix, Predicate.not(S3Lookup::isArchivable), visitor);
+    }
+
+    private void forEachOfClass(String prefix, Predicate<String> storageClass, Visitor visitor) throws IOException {
         ListRequest request = new ListRequest(prefix, "", 1_000);
         S3Pages pages = new S3Pages(bucket, request);
         while (pages.hasNext()) {
             for (S3Object object : pages.next()) {
                 Optional<ObjectName> name = request.match(bucket.nameOf(object.key()));
-                if (name.isPresent() && S3Lookup.isArchivable(String.valueOf(object.storageClassAsString()))) {
+                if (name.isPresent() && storageClass.test(String.valueOf(object.storageClassAsString()))) {
                     visitor.visit(bucket.toStoredObject(name.get(), object.size(), object.eTag()));
                 }
             }
@@ -191,8 +235,8 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
-    public Semaphore openAhead() {
-        return bucket.connection().openAhead();
+    public ReadAhead readAhead() {
+        return bucket.connection().readAhead();
     }
 
     @Override
@@ -202,6 +246,7 @@ public final class S3Store implements ObjectStore {
                 () -> bucket.client()
                         .deleteObject(
                                 delete -> delete.bucket(bucket.bucketName()).key(bucket.key(name))));
+        lengths.forget(bucket.location(), name);
         bucket.caveats().deleted(response.deleteMarker());
     }
 

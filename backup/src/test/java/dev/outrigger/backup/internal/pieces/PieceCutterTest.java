@@ -7,11 +7,8 @@ import dev.outrigger.backup.internal.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
-import dev.outrigger.backup.internal.archive.tar.CompressedOutput;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.encryption.Recipients;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
@@ -106,14 +103,17 @@ class PieceCutterTest {
     private List<ByteBuffer> cut(Instant time) throws Exception {
         List<ByteBuffer> pieces = new ArrayList<>();
         PieceCutter.Receiver receiver = new PieceCutter.Receiver() {
+            private final ByteArrayOutputStream piece = new ByteArrayOutputStream();
+
             @Override
-            public void accept(RawPiece piece) throws IOException {
-                ByteArrayOutputStream stored = new ByteArrayOutputStream();
-                try (CompressedOutput out = new CompressedOutput(stored, Compression.DEFAULT, Recipients.NONE, MAX)) {
-                    piece.writeTo(out);
-                    out.finish(new byte[0], 0, 0);
-                }
-                pieces.add(ByteBuffer.wrap(decompress(stored)));
+            public void append(byte[] bytes, int offset, int count) {
+                piece.write(bytes, offset, count);
+            }
+
+            @Override
+            public void cut() {
+                pieces.add(ByteBuffer.wrap(piece.toByteArray()));
+                piece.reset();
             }
 
             @Override
@@ -121,9 +121,9 @@ class PieceCutterTest {
                 return new ArchiveSummary(0, "0".repeat(64), rawBytes, entries);
             }
         };
-        RawPiece piece = new RawPiece(ManifestSigner.NONE.pieceIds(SeriesId.create(random)), MAX);
+
         writer().write(
-                        new PieceCutter(piece, receiver, MAX, ShardArchiveWriter.tarBytes(shardFiles())),
+                        new PieceCutter(receiver, MAX, ShardArchiveWriter.tarBytes(shardFiles())),
                         header(time),
                         shardFiles());
         return pieces;

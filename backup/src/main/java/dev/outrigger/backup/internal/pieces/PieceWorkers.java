@@ -1,0 +1,56 @@
+package dev.outrigger.backup.internal.pieces;
+
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.store.ChunkedBytes;
+import dev.outrigger.concurrent.DaemonThreadPool;
+import java.util.concurrent.Executor;
+
+/**
+ * The threads and the memory with which one job writes pieces. Its shards share them, so one large shard gets as much as several small ones.
+ * Safe for use by many threads.
+ */
+public final class PieceWorkers implements AutoCloseable {
+
+    /** For each of the parallel shards: one piece that is read, and one that is compressed or sent. */
+    private static final int PIECES_PER_SHARD = 2;
+
+    private static final int REQUESTS_PER_SHARD = 4;
+
+    private final boolean hasThreads;
+    private final ChunkPool memory;
+
+    /** Not those that wait for the store: the C library keeps the memory of a compressor for each thread that has had one. */
+    private final DaemonThreadPool compressors;
+
+    private final DaemonThreadPool requests;
+
+    /** Takes no thread and no memory yet. */
+    public PieceWorkers(BackupContext context) {
+        int shards = Math.max(1, context.parallelShards());
+        int pieceBytes = context.pieces().maxPieceBytes();
+        this.hasThreads = context.parallelShards() > 0;
+        this.memory = new ChunkPool(
+                Math.min(ChunkedBytes.CHUNK_BYTES, pieceBytes), (long) shards * PIECES_PER_SHARD * pieceBytes);
+        this.compressors = DaemonThreadPool.of("compress", shards);
+        this.requests = DaemonThreadPool.of("pieces", shards * REQUESTS_PER_SHARD);
+    }
+
+    PieceBuffer newBuffer() {
+        return new PieceBuffer(memory);
+    }
+
+    Executor compressors() {
+        return hasThreads ? compressors : Runnable::run;
+    }
+
+    Executor requests() {
+        return hasThreads ? requests : Runnable::run;
+    }
+
+    /** Ends the threads. Called when all writers have returned. */
+    @Override
+    public void close() {
+        compressors.join(() -> {});
+        requests.join(() -> {});
+    }
+}
