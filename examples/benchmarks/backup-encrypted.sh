@@ -14,7 +14,7 @@ unpack_encrypted() {
 # A command that runs restic and measures it, or nothing.
 restic_meter=()
 
-in_restic() { RESTIC_PASSWORD=benchmark "${restic_meter[@]}" restic --quiet --no-cache --repo "$work/restic" "$@" >/dev/null; }
+in_restic() { RESTIC_PASSWORD=benchmark "${restic_meter[@]}" restic --quiet --no-cache --repo "${restic_repository:-$work/restic}" "$@" >/dev/null; }
 
 restic_pack() { (cd "$work/data" && in_restic backup .); }
 

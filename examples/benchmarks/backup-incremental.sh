@@ -1,6 +1,6 @@
 # The incremental case of backup.sh, which reads this file: a series of backups beside whole backups and restic. incremental.md describes the method.
 #
-#   WORKLOADS="log files pages kv-node" MEBIBYTES=1024 TURNS=4 PAIRS=2 ENCRYPT=no examples/benchmarks/backup.sh --incremental
+#   PARTS=workloads WORKLOADS="log files pages kv-node" MEBIBYTES=1024 TURNS=4 PAIRS=2 ENCRYPT=no examples/benchmarks/backup.sh --incremental
 #
 # shellcheck shell=bash disable=SC2154,SC2034 # backup.sh sets and reads the variables
 
@@ -145,17 +145,24 @@ measure_first_backups() {
     done
 }
 
-judge_series() {
-    awk -v mib="$mib" -v has_goal="$1" -v verdict="$work/verdict" '
-        function median(what, column,   i, j, n, list, value) {
-            n = count[what]
-            for (i = 1; i <= n; i++) {
-                value = cell[what, i, column]
-                for (j = i - 1; j > 0 && list[j] > value; j--) list[j + 1] = list[j]
-                list[j + 1] = value
-            }
-            return n % 2 ? list[(n + 1) / 2] : (list[n / 2] + list[n / 2 + 1]) / 2
+# Functions of awk, for measurements in cell[what, number, column].
+statistics='
+    function median(what, column,   i, j, n, list, value) {
+        n = count[what]
+        for (i = 1; i <= n; i++) {
+            value = cell[what, i, column]
+            for (j = i - 1; j > 0 && list[j] > value; j--) list[j + 1] = list[j]
+            list[j + 1] = value
         }
+        return n % 2 ? list[(n + 1) / 2] : (list[n / 2] + list[n / 2 + 1]) / 2
+    }
+    function ratio(title, value, goal) {
+        printf "  %-52s %6.3f%s\n", title, value, (goal ? " (goal: " goal (value > goal ? ", MISSED)" : ")") : "")
+        if (goal && value > goal) missed = 1
+    }'
+
+judge_series() {
+    awk -v mib="$mib" -v has_goal="$1" -v verdict="$work/verdict" "$statistics"'
         function mean(what, column,   i, sum) {
             for (i = 1; i <= count[what]; i++) sum += cell[what, i, column]
             return sum / count[what]
@@ -168,10 +175,6 @@ judge_series() {
             if (!count[what]) return
             printf "  %-30s %9s %8.0f %8.0f %8s\n", title, (what ~ /restore/ ? "" : sprintf("%.1f", mean(what, BYTES) / mib)),
                 median(what, TIME), median(what, CPU), peak
-        }
-        function ratio(title, value, goal) {
-            printf "  %-52s %6.3f%s\n", title, value, (goal ? " (goal: " goal (value > goal ? ", MISSED)" : ")") : "")
-            if (goal && value > goal) missed = 1
         }
         BEGIN { TIME = 2; CPU = 3; BYTES = 4; PEAK = 5 }
         $1 == "memory" { growth = $2; idle = $3; next }
@@ -195,7 +198,7 @@ judge_series() {
             ratio("time, later : whole", median("later", TIME) / median("whole", TIME), has_goal ? 0.5 : 0)
             ratio("time of a restore, last : whole", median("restore-later", TIME) / median("restore-whole", TIME), 1.2)
             ratio("bytes, first : whole", mean("first", BYTES) / mean("whole", BYTES))
-            ratio("time, first : whole", median("first", TIME) / median("whole", TIME))
+            ratio("time, first : whole", median("first", TIME) / median("whole", TIME), 1.3)
             if (count["restic-later"]) {
                 ratio("bytes, later : restic", mean("later", BYTES) / mean("restic-later", BYTES))
                 ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME))
@@ -208,16 +211,14 @@ judge_series() {
 }
 
 # Measures each workload with $1 bytes. The functions of backup.sh see the local variables.
-incremental() {
-    local workload workloads goal pairs began recipient turns=${TURNS:-4} restic='' keys=()
+measure_workloads() {
+    local workload workloads goal pairs began turns=${TURNS:-4} restic=''
     read -ra workloads <<<"${WORKLOADS:-log files pages kv-node}"
     for workload in "${workloads[@]}"; do
         [[ $workload =~ ^(log|files|pages|kv-node)$ ]] || fail "WORKLOADS: $workload (expected: log, files, pages or kv-node)"
     done
     ((turns >= 1 && turns < 100 && ${PAIRS:-1} >= 1)) || fail "TURNS, PAIRS: $turns, ${PAIRS:-} (expected: 1 to 99, and 1 or more)"
-    (($1 >= 16 * mib)) || fail "MEBIBYTES: $(($1 / mib)) (expected: >= 16)"
     if (exec 3<>"/dev/tcp/127.0.0.1/$resp_port") 2>/dev/null; then fail "port $resp_port is taken"; fi
-    if [[ ${ENCRYPT:-no} == yes ]]; then create_keys; fi
     if command -v restic >/dev/null && [[ -x /usr/bin/time ]]; then restic=yes; else echo "restic or GNU time is missing, so restic is left out"; fi
     for workload in "${workloads[@]}"; do
         case $workload in
@@ -238,5 +239,20 @@ incremental() {
         echo "  this took $((SECONDS - began)) s"
         if [[ $mode == --smoke ]]; then restic=; fi # It takes half a second to derive its key.
     done
+}
+
+# Measures each part with $1 bytes.
+incremental() {
+    local part parts recipient keys=()
+    read -ra parts <<<"${PARTS:-workloads directory bucket}"
+    for part in "${parts[@]}"; do
+        [[ $part =~ ^(workloads|directory|bucket)$ ]] || fail "PARTS: $part (expected: workloads, directory or bucket)"
+        if [[ $part == bucket ]]; then require_bucket; fi
+    done
+    (($1 >= 16 * mib)) || fail "MEBIBYTES: $(($1 / mib)) (expected: >= 16)"
+    ((${ROUNDS:-1} >= 1)) || fail "ROUNDS: $ROUNDS (expected: >= 1)"
+    [[ ${DATA:-log} =~ ^(log|files)$ ]] || fail "DATA: $DATA (expected: log or files)"
+    if [[ ${ENCRYPT:-no} == yes ]]; then create_keys; fi
+    for part in "${parts[@]}"; do "measure_$part" "$1"; done
     rm -rf "$work"/{data,kv,backups,restored,ops,restic}
 }

@@ -4,7 +4,7 @@
 #
 #   examples/benchmarks/backup.sh                1 GiB in 64 files as 1, 4 and 64 shards, plain and encrypted, and 20,000 small files
 #   examples/benchmarks/backup.sh --encrypted    only the encrypted case, beside "tar | zstd | age" and restic
-#   examples/benchmarks/backup.sh --incremental  four workloads of which 1 % changes, beside whole backups and restic: see incremental.md
+#   examples/benchmarks/backup.sh --incremental  series in a directory and in a bucket, beside whole backups and restic: see incremental.md
 #   examples/benchmarks/backup.sh --small        only the 20,000 small files
 #   examples/benchmarks/backup.sh --huge         10 GiB of generated data, without tar
 #   examples/benchmarks/backup.sh --probes       /health/quick every 5 ms, with and without backups
@@ -34,8 +34,13 @@ unpack=unpack
 peer="tar and zstd"
 restic=
 has_goal=yes
+# Where the node and restic write, if not to a directory.
+location=
+restic_repository=
 source examples/benchmarks/backup-encrypted.sh
 source examples/benchmarks/backup-incremental.sh
+source examples/benchmarks/backup-stores.sh
+source examples/benchmarks/delayed-bucket.sh
 
 work=$(mktemp -d "${DIRECTORY:-/var/tmp}/outrigger-backup.XXXXXX")
 node=
@@ -43,7 +48,7 @@ code=0
 
 end_node() {
     if [[ -n $node ]]; then
-        kill -KILL "$node" 2>/dev/null || true
+        kill "-${1:-KILL}" "$node" 2>/dev/null || true
         wait "$node" 2>/dev/null || true
         node=
     fi
@@ -51,6 +56,7 @@ end_node() {
 
 finish() {
     end_node
+    end_bucket
     rm -rf "$work"
 }
 trap finish EXIT
@@ -110,7 +116,7 @@ stop_node() {
 
 post() { curl --silent --show-error --max-time 900 --header 'Content-Type: application/json' --data "$2" "$base/api/v1$1"; }
 
-order() { printf '{"backup_id":"%s","location":"file://%s/backups"%s}' "${backup_id:-b1}" "$work" "${more_fields:-}"; }
+order() { printf '{"backup_id":"%s","location":"%s"%s}' "${backup_id:-b1}" "${location:-file://$work/backups}" "${more_fields:-}"; }
 
 order_backup() {
     local answer
@@ -128,7 +134,7 @@ order_restore() {
     if [[ $answer != *'"state":"completed"'* ]]; then fail "restore: $answer"; fi
 }
 
-cpu_ms() { awk -v tick="$(getconf CLK_TCK)" '{ print ($14 + $15) * 1000 / tick }' "/proc/$node/stat"; }
+cpu_ms() { awk -v tick="$(getconf CLK_TCK)" '{ print ($14 + $15) * 1000 / tick }' "/proc/${1:-$node}/stat"; }
 
 # Sends a request to the node, waits for its job, and prints "milliseconds milliseconds-of-CPU".
 timed() {
@@ -381,7 +387,7 @@ case $mode in
         shards=2
         large $((64 * 1024))
         encrypted $((64 * 1024))
-        TURNS=1 PAIRS=1 incremental $((16 * mib))
+        TURNS=1 PAIRS=1 ROUNDS=1 WARM_UPS=0 incremental $((16 * mib))
         small 40
         huge $((256 * 1024))
         probes 1 $((64 * 1024))

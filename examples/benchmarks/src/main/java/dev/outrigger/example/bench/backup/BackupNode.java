@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.BackupsBuilder;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +29,8 @@ public final class BackupNode {
      * The arguments are a port on loopback; {@code stored} for files in the directory {@code data}, {@code synthetic} for generated
      * files, or {@code changing} for those of {@link ChangingFiles}, whose backups with the rule {@code default} are incremental; a
      * directory for {@code backups}, {@code restored} and {@code ops}; and the number of files, the bytes per file, and the number
-     * of shards. To encrypt, a recipient and the file with its private key follow.
+     * of shards. To encrypt, a recipient and the file with its private key follow. The system properties {@code bucket.location} and
+     * {@code bucket.endpoint} send the backups to a bucket.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         List<String> words = List.of(arguments);
@@ -37,13 +40,18 @@ public final class BackupNode {
         DataSetSnapshot snapshot =
                 new DataSetSnapshot(data.shards(), listing(words.get(1), data, directory.resolve("data")));
         Path restored = Files.createDirectories(directory.resolve("restored"));
-        String location = Files.createDirectories(directory.resolve("backups"))
+        String local = Files.createDirectories(directory.resolve("backups"))
                 .toRealPath()
                 .toUri()
                 .toString();
+        String location = System.getProperty("bucket.location", local);
         SingleTableStore tables = new SingleTableStore(snapshot, restored);
         BackupsBuilder builder = Backups.builder("load", "load", "1.0", tables, tables, directory.resolve("ops"))
                 .root(location);
+        String endpoint = System.getProperty("bucket.endpoint");
+        if (endpoint != null) {
+            builder.s3(S3Settings.builder().endpoint(URI.create(endpoint)).build());
+        }
         if (words.get(1).equals("changing")) {
             builder.policy(BackupPolicy.at(location).keepLast(2 * SERIES_LENGTH).incremental(SERIES_LENGTH));
         }
