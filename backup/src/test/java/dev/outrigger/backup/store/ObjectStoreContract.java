@@ -271,19 +271,19 @@ public abstract class ObjectStoreContract {
     @Test
     void unfinishedWritesAreFoundByThePrefixOfTheirName() throws Exception {
         byte[] large = content(9 * 1024 * 1024);
-        ObjectSink lost = store.create(NAME, MAX_BYTES);
-        lost.write(large);
-        ObjectSink another = store.create(new ObjectName("users-b1-metadata.json"), MAX_BYTES);
-        another.write(large);
-        assertThat(store.removeUnfinished("shard-0-users-b2", true)).isZero();
-        assertThat(store.removeUnfinished("shard-0-users", true)).isEqualTo(1);
-        assertThat(store.removeUnfinished("shard-0-users", false)).isEqualTo(1);
-        assertThat(store.removeUnfinished("shard-0-users", true)).isZero();
-        assertThat(store.removeUnfinished("", true)).isEqualTo(1);
-        assertThat(store.removeUnfinished("", false)).isEqualTo(1);
-        assertNothingIsLeft();
-        another.close();
-        lost.close();
+        // Closed after a failure too, since nobody else could remove uploads that the store does not list.
+        try (ObjectSink lost = store.create(NAME, MAX_BYTES);
+                ObjectSink another = store.create(new ObjectName("users-b1-metadata.json"), MAX_BYTES)) {
+            lost.write(large);
+            another.write(large);
+            assertThat(store.removeUnfinished("shard-0-users-b2", true)).isZero();
+            assertThat(store.removeUnfinished("shard-0-users", true)).isEqualTo(1);
+            assertThat(store.removeUnfinished("shard-0-users", false)).isEqualTo(1);
+            assertThat(store.removeUnfinished("shard-0-users", true)).isZero();
+            assertThat(store.removeUnfinished("", true)).isEqualTo(1);
+            assertThat(store.removeUnfinished("", false)).isEqualTo(1);
+            assertNothingIsLeft();
+        }
         assertNothingIsLeft();
     }
 
