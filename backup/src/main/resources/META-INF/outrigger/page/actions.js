@@ -19,7 +19,7 @@ import { bytes } from './text.js';
  * @type {(backup: Backup, state: State) => Element[]}
  */
 export function actions(backup, state) {
-    const isReadable = backup.status !== 'corrupt' && !backup.key_missing;
+    const isReadable = backup.status !== 'corrupt' && backup.status !== 'unread' && !backup.key_missing;
     /** @type {(verb: string, act: Action, isPrimary?: boolean) => Element} */
     const button = (verb, act, isPrimary) =>
         h('button', { class: isPrimary && 'primary', 'aria-label': `${verb} ${backup.backup_id}`, onclick: () => act(backup, state) }, `${verb}…`);

@@ -69,7 +69,13 @@ import { ago, bytes, count, dateTime } from './text.js';
  */
 
 /** @type {Record<string, string[]>} */
-const STATES = { completed: ['good', 'complete'], partial: ['warn', 'partial'], damaged: ['bad', 'damaged'], corrupt: ['bad', 'unreadable'] };
+const STATES = {
+    completed: ['good', 'complete'],
+    partial: ['warn', 'partial'],
+    damaged: ['bad', 'damaged'],
+    corrupt: ['bad', 'unreadable'],
+    unread: ['warn', 'not read'],
+};
 
 /** @type {(one: Reference, other: Reference) => boolean} */
 export const isSame = (one, other) => one.backup_id === other.backup_id && one.location === other.location;

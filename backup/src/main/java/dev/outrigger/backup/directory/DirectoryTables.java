@@ -52,7 +52,7 @@ import java.util.concurrent.locks.Lock;
  *   <li>A directory with several tables also contains {@code .outrigger}, and a restored table the file {@code .outrigger-restore}. Names that
  *       begin with a dot are no tables. Neither are {@code lost+found} and the directories that hold the state or a backup root.
  *   <li>Symbolic links within the data directory are never followed. The backup of a table that is or contains one fails. Owners, permissions and times are
- *       not part of a backup.
+ *       not part of a backup. Restored files take the group, and the group's permissions, of the directory that they replace, within the umask.
  * </ul>
  *
  * <p>For single nodes: a table has one shard. Safe for use by many threads. The host must not call it while it holds a {@linkplain
@@ -274,10 +274,10 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     @Override
     public Path stage(RestoreId restore, TableName table, int shard) throws IOException {
-        data.directory(table); // Fails now rather than after the download.
+        Path replaced = data.directory(table);
         // Needed to remove the staged files. When they have filled the disk, no directory can be created.
         createTemporary();
-        return staging.stage(restore, table, shard);
+        return staging.stage(restore, table, shard, replaced);
     }
 
     @Override

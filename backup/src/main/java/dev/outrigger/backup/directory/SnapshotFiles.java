@@ -5,6 +5,7 @@ import static dev.outrigger.backup.internal.host.TableException.quoted;
 import dev.outrigger.backup.directory.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
+import dev.outrigger.file.internal.FileFailures;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -209,10 +210,11 @@ final class SnapshotFiles extends TableVisitor {
         } catch (EOFException | ClosedByInterruptException e) {
             throw e;
         } catch (IOException e) {
+            IOException named = FileFailures.at(copy, e);
             throw new TableException(
-                    "file: " + quoted(file.name()) + " cannot be copied: " + TableException.reasonOf(e)
+                    "file: " + quoted(file.name()) + " cannot be copied: " + TableException.reasonOf(named)
                             + " (expected: a data directory that works and has space)",
-                    e);
+                    named);
         }
     }
 
@@ -252,8 +254,9 @@ final class SnapshotFiles extends TableVisitor {
                 }
             }
         } catch (IOException e) {
-            failed(file.name(), e);
-            throw e;
+            IOException named = FileFailures.at(table.directory.resolve(file.name()), e);
+            failed(file.name(), named);
+            throw named;
         }
     }
 }

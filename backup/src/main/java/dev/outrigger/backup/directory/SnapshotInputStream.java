@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
+import dev.outrigger.file.internal.FileFailures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -59,7 +60,12 @@ final class SnapshotInputStream extends BlockInputStream {
         if (position == file.bytes() && length > 0) {
             return -1;
         }
-        int count = in.read(buffer, offset, (int) Math.min(length, file.bytes() - position));
+        int count;
+        try {
+            count = in.read(buffer, offset, (int) Math.min(length, file.bytes() - position));
+        } catch (IOException e) {
+            throw FileFailures.at(table.directory.resolve(file.name()), e);
+        }
         if (count < 0) {
             throw stale();
         }

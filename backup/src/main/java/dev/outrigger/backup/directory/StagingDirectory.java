@@ -8,10 +8,14 @@ import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileModes;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.net.URLDecoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +27,8 @@ import java.util.Set;
  * <p>Safe for use by many threads, by one at a time for each table of a restore.
  */
 public final class StagingDirectory {
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     private final Path root;
 
@@ -38,9 +44,44 @@ public final class StagingDirectory {
      * @throws IOException if it cannot be created
      */
     public Path stage(RestoreId restore, TableName table, int shard) throws IOException {
-        Path directory = table(restore, table).resolve("shard-" + shard);
+        Path directory = shard(restore, table, shard);
         DurableFile.createDirectories(directory);
         return directory;
+    }
+
+    /**
+     * Returns the directory of a shard that will replace another directory. The restored files take the group of that one, and the
+     * permissions of the group within the umask. They stay private if it does not exist, or if the process may not give files to its group.
+     * No other user can reach them until the host moves the returned directory.
+     *
+     * @param replaced the live directory; it is looked at only when the staging directory is created
+     * @throws IOException if it cannot be created
+     */
+    public Path stage(RestoreId restore, TableName table, int shard, Path replaced) throws IOException {
+        Path directory = shard(restore, table, shard);
+        if (Files.isDirectory(directory)) {
+            return directory;
+        }
+        Path parent = table(restore, table);
+        DurableFile.createDirectories(parent);
+        // Under another name, so that no crash leaves it with the permissions but without the group.
+        Path prepared = parent.resolve(".shard-" + shard);
+        Files.deleteIfExists(prepared);
+        if (!FileModes.like(replaced).createReplacement(prepared)) {
+            LOG.warn(
+                    "The restored files of table {} stay private, since this process may not give them the group of {}."
+                            + " If that group needs them, add the user of the process to it",
+                    table,
+                    replaced);
+        }
+        DurableFile.forceDirectory(prepared);
+        Files.move(prepared, directory, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.forceDirectory(parent);
+        return directory;
+    }
+
+    private Path shard(RestoreId restore, TableName table, int shard) {
+        return table(restore, table).resolve("shard-" + shard);
     }
 
     /** Returns the directory with the shards of a table. It may not exist. The host can store further files there. */

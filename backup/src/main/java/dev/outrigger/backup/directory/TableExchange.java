@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileModes;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -133,7 +134,7 @@ final class TableExchange {
 
     private void write(Path file, String content) throws IOException {
         listener.before("write " + file.getFileName());
-        DurableFile.write(file, content.getBytes(UTF_8));
+        DurableFile.write(file, content.getBytes(UTF_8), FileModes.inStaged(parent(file)));
         DurableFile.forceDirectory(parent(file));
     }
 

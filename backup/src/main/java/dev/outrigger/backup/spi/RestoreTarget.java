@@ -44,6 +44,9 @@ public interface RestoreTarget {
      * system of the table's data, and accessible only to the user of the process. Creates the directory if it does not exist, and leaves
      * its content as it is.
      *
+     * <p>The restored files are private. To share them, give the directory permissions for its group and none for others, and keep its parent
+     * private. The files then take that group and its permissions, within the umask.
+     *
      * @throws Exception if the directory cannot be created
      */
     Path stage(RestoreId restore, TableName table, int shard) throws Exception;

@@ -57,7 +57,8 @@ public final class AllowedLocations {
             if (!Files.isDirectory(root.directory())) {
                 throw new StoreException(
                         Kind.WAIT,
-                        "the directory of the root does not exist, or its disk is not mounted (expected: a directory that is there)",
+                        "the directory of the root does not exist, or its disk is not mounted (expected: a directory at "
+                                + root.directory() + ")",
                         root,
                         null);
             }

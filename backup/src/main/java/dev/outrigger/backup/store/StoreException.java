@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public class StoreException extends IOException {
     /**
      * Creates an exception without a cause.
      *
-     * @param reason contains no secret and no path of the machine
+     * @param reason contains no secret, and no path of the machine but that of the location
      */
     public StoreException(Kind kind, String reason) {
         this(STORE, kind, reason, reason, null);
@@ -67,7 +68,7 @@ public class StoreException extends IOException {
         return kind;
     }
 
-    /** Returns why the store failed, without secrets or paths of the machine. */
+    /** Returns why the store failed, without secrets, and with no path of the machine but that of the location. */
     public String reason() {
         return reason;
     }
@@ -92,6 +93,12 @@ public class StoreException extends IOException {
         return kind == Kind.REFUSED || getCause() instanceof EOFException;
     }
 
+    /** Tells whether a disk has refused the user of this process. That says nothing about the file: another user may read it. */
+    public boolean isPermissionDenied() {
+        return getCause() instanceof AccessDeniedException
+                || (getCause() instanceof StoreException cause && cause.isPermissionDenied());
+    }
+
     /** Tells whether a disk or a connection has not answered in time. Java has no type for the timeout of a network file system. */
     public static boolean isTimeout(IOException e) {
         return e instanceof InterruptedIOException
@@ -100,6 +107,9 @@ public class StoreException extends IOException {
 
     /** Returns the words of the system without a path. An exception of the plain type has nothing else. */
     public static String textOf(IOException e) {
+        if (e instanceof AccessDeniedException) {
+            return "permission denied";
+        }
         String text = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
         return text != null && (e instanceof FileSystemException || e.getClass() == IOException.class)
                 ? text
@@ -135,6 +145,9 @@ public class StoreException extends IOException {
     private static String reasonOf(IOException e) {
         if (e instanceof EOFException) {
             return "a download ended early";
+        }
+        if (e instanceof AccessDeniedException) {
+            return "permission denied; the log has the path";
         }
         return e instanceof FileSystemException system && system.getReason() != null
                 ? system.getReason()

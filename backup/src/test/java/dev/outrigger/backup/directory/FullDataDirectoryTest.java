@@ -2,10 +2,12 @@ package dev.outrigger.backup.directory;
 
 import static dev.outrigger.backup.directory.TestHost.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.TmpfsMount;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.file.internal.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +38,17 @@ class FullDataDirectoryTest {
                 assertThat(next.staged()).isEmpty();
                 assertThat(host.leftovers()).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void aDocumentThatDoesNotFitIsNamed() throws Exception {
+        try (TmpfsMount disk = TmpfsMount.mount(small, "size=4k")) {
+            assumeTrue(disk.isMounted(), "this process may not mount a file system");
+            Path file = small.resolve("job.json");
+
+            assertThatThrownBy(() -> DurableFile.write(file, new byte[1 << 20]))
+                    .hasMessageStartingWith(file + ": No space left");
         }
     }
 

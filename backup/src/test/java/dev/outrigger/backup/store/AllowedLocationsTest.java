@@ -156,7 +156,8 @@ class AllowedLocationsTest {
                 .hasMessageStartingWith("file://" + root + ": ")
                 .extracting("reason")
                 .isEqualTo(
-                        "the directory of the root does not exist, or its disk is not mounted (expected: a directory that is there)");
+                        "the directory of the root does not exist, or its disk is not mounted (expected: a directory at "
+                                + root + ")");
         assertNotAllowed("file://" + outside);
     }
 

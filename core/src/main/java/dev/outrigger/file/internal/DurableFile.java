@@ -1,8 +1,6 @@
 package dev.outrigger.file.internal;
 
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,11 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 
 /**
  * Replaces small files atomically: after a crash of the process or the machine, a file has its old content or the new. On POSIX
- * file systems, only the owner can access new files and directories.
+ * file systems, only the owner can access new files and directories, unless the caller passes other {@link FileModes}.
  *
  * <p>The caller must ensure that a file has only one writer at a time.
  */
@@ -32,15 +29,20 @@ public final class DurableFile {
      * @param options whether a symbolic link may be one of them
      */
     public static void createDirectories(Path directory, LinkOption... options) throws IOException {
+        createDirectories(directory, FileModes.PRIVATE, options);
+    }
+
+    /** Creates a directory and its missing parents with the given modes, and forces them to the disk. */
+    public static void createDirectories(Path directory, FileModes modes, LinkOption... options) throws IOException {
         if (Files.isDirectory(directory, options)) {
             return;
         }
         Path parent = directory.toAbsolutePath().getParent();
         if (parent != null) {
-            createDirectories(parent, options);
+            createDirectories(parent, modes, options);
         }
         try {
-            Files.createDirectory(directory, ownerOnly(directory, "rwx------"));
+            modes.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory, options)) {
                 throw e;
@@ -60,16 +62,22 @@ public final class DurableFile {
      * @throws IOException if this failed; the file is unchanged
      */
     public static void write(Path file, byte[] content) throws IOException {
+        write(file, content, FileModes.PRIVATE);
+    }
+
+    /** Replaces a file by one with the given content and modes. */
+    public static void write(Path file, byte[] content, FileModes modes) throws IOException {
         Path temporary = file.resolveSibling("." + file.getFileName() + ".tmp");
         Files.deleteIfExists(temporary); // A process may have ended before the rename.
         try {
-            try (FileChannel out =
-                    FileChannel.open(temporary, Set.of(CREATE_NEW, WRITE), ownerOnly(temporary, "rw-------"))) {
+            try (FileChannel out = modes.createFile(temporary)) {
                 ByteBuffer remaining = ByteBuffer.wrap(content);
                 while (remaining.hasRemaining()) {
                     out.write(remaining);
                 }
                 out.force(true);
+            } catch (IOException e) {
+                throw FileFailures.at(file, e);
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException | RuntimeException e) {
@@ -91,6 +99,8 @@ public final class DurableFile {
         if (isPosix(directory)) {
             try (FileChannel channel = FileChannel.open(directory, READ)) {
                 channel.force(true);
+            } catch (IOException e) {
+                throw FileFailures.at(directory, e);
             }
         }
     }
@@ -104,7 +114,7 @@ public final class DurableFile {
                 : new FileAttribute<?>[0];
     }
 
-    private static boolean isPosix(Path file) {
+    static boolean isPosix(Path file) {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

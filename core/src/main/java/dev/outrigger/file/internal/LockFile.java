@@ -60,6 +60,8 @@ public final class LockFile implements AutoCloseable {
         try {
             channel = lockedChannel(file, key);
             return channel.map(open -> new LockFile(file, key, open));
+        } catch (IOException e) {
+            throw FileFailures.at(file, e);
         } finally {
             if (channel.isPresent()) {
                 OWNED.put(key, channel);

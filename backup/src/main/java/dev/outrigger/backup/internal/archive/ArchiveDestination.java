@@ -10,11 +10,11 @@ public abstract class ArchiveDestination {
     ArchiveDestination() {}
 
     /**
-     * Creates the files under a directory. Only the owner may read and write the files and their directories. Links are not followed. When
+     * Creates the files under a directory. They are private, unless the directory is open to its group alone. Links are not followed. When
      * the archive has been read, the files and all directories are forced to the disk and survive a crash. After a failure, the caller
      * removes the files that were written.
      *
-     * @param directory exists, and nobody else may access it
+     * @param directory exists, and nobody else changes it meanwhile
      */
     public static ArchiveDestination directory(Path directory) {
         return new DirectoryDestination(directory);

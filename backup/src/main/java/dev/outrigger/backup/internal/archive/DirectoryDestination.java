@@ -1,23 +1,18 @@
 package dev.outrigger.backup.internal.archive;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.outrigger.backup.internal.disk.DiskSync;
 import dev.outrigger.backup.internal.disk.SyncingOutputStream;
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.file.internal.FileFailures;
+import dev.outrigger.file.internal.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NotDirectoryException;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,18 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Creates files under a directory that nobody else may access, so that nothing changes between two steps.
+ * Creates files under a directory that nobody else changes meanwhile. They take its group, and the permissions of that group.
  *
  * <p>A directory and its small files are forced to the disk when the archive continues with another one. Names are sorted, so the directory
  * is complete then and is forced only once. A large file is forced as soon as it is complete, so that the disk is never idle. Not thread-safe.
  */
 final class DirectoryDestination extends ArchiveDestination {
-
-    private static final FileAttribute<Set<PosixFilePermission>> FILE_PERMISSIONS =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-    private static final FileAttribute<Set<PosixFilePermission>> DIRECTORY_PERMISSIONS =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-    private static final Set<OpenOption> CREATE = Set.of(CREATE_NEW, WRITE, NOFOLLOW_LINKS);
 
     /** The number of files of one directory whose names are kept until they are forced to the disk. */
     private static final int MAX_UNSYNCED = 1_000;
@@ -55,6 +44,7 @@ final class DirectoryDestination extends ArchiveDestination {
     private final List<String> unsyncedFiles = new ArrayList<>();
     private Optional<String> largeFile = Optional.empty();
     private String currentDirectory = ROOT;
+    private FileModes modes = FileModes.PRIVATE;
 
     DirectoryDestination(Path root) {
         this.root = root;
@@ -63,6 +53,14 @@ final class DirectoryDestination extends ArchiveDestination {
 
     @Override
     OutputStream create(ArchivedFile archived) throws IOException {
+        try {
+            return createFile(archived);
+        } catch (IOException e) {
+            throw FileFailures.at(root, e);
+        }
+    }
+
+    private OutputStream createFile(ArchivedFile archived) throws IOException {
         syncLargeFile();
         String name = archived.name().value();
         Path file = resolve(name);
@@ -72,7 +70,7 @@ final class DirectoryDestination extends ArchiveDestination {
             currentDirectory = directory;
         }
         createDirectories(directory);
-        OutputStream out = new SyncingOutputStream(FileChannel.open(file, CREATE, FILE_PERMISSIONS));
+        OutputStream out = new SyncingOutputStream(modes.createFile(file), file);
         if (archived.bytes() > MAX_SMALL_BYTES) {
             largeFile = Optional.of(name);
         } else {
@@ -106,8 +104,10 @@ final class DirectoryDestination extends ArchiveDestination {
         }
         if (!name.equals(ROOT)) {
             createDirectories(directoryOf(name));
-            Files.createDirectory(resolve(name), DIRECTORY_PERMISSIONS);
-        } else if (!Files.isDirectory(root, NOFOLLOW_LINKS)) {
+            modes.createDirectory(resolve(name));
+        } else if (Files.isDirectory(root, NOFOLLOW_LINKS)) {
+            modes = FileModes.inStaged(root);
+        } else {
             throw new NotDirectoryException(root.toString());
         }
         directories.add(name);
@@ -130,13 +130,17 @@ final class DirectoryDestination extends ArchiveDestination {
 
     @Override
     void sync() throws IOException, InterruptedException {
-        syncLargeFile();
-        syncFiles();
-        directories.add(ROOT); // The shard may have no files.
-        for (String directory : directories) {
-            diskSync.add(directory);
+        try {
+            syncLargeFile();
+            syncFiles();
+            directories.add(ROOT); // The shard may have no files.
+            for (String directory : directories) {
+                diskSync.add(directory);
+            }
+            diskSync.await();
+        } catch (IOException e) {
+            throw FileFailures.at(root, e);
         }
-        diskSync.await();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.archive;
 
 import dev.outrigger.backup.spi.ShardFile;
+import dev.outrigger.file.internal.FileFailures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;
@@ -46,7 +47,7 @@ final class FileReader {
             do {
                 int piece = (int) Math.min(CHUNK_BYTES, left);
                 transferControl.acquire(piece);
-                int got = fill(in, piece, left > CHUNK_BYTES ? piece : piece + 1);
+                int got = fill(file, in, piece, left > CHUNK_BYTES ? piece : piece + 1);
                 if (got < piece) {
                     throw new ChangedFileException(file.path(), "is shorter than " + file.bytes() + " bytes");
                 }
@@ -62,10 +63,15 @@ final class FileReader {
     }
 
     /** Reads until the buffer has enough bytes or the file ends. May read more. */
-    private int fill(InputStream in, int enough, int most) throws IOException {
+    private int fill(ShardFile file, InputStream in, int enough, int most) throws IOException {
         int filled = 0;
         do {
-            int got = in.read(buffer, filled, most - filled);
+            int got;
+            try {
+                got = in.read(buffer, filled, most - filled);
+            } catch (IOException e) {
+                throw FileFailures.at(file.path(), e);
+            }
             if (got < 0) {
                 return filled;
             }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A backup in a list. If the manifest is corrupt, only the id and the location are known.
+ * A backup in a list. If the manifest is corrupt or unread, only the id and the location are known.
  *
  * @param id of the backup
  * @param timestamp when the backup was started
@@ -85,7 +85,7 @@ public record BackupEntry(
                 Optional.empty());
     }
 
-    static BackupEntry corrupt(BackupId id, String location, Optional<String> error) {
+    static BackupEntry withoutManifest(BackupId id, String location, Optional<String> error) {
         return new BackupEntry(
                 id,
                 Optional.empty(),
@@ -93,7 +93,7 @@ public record BackupEntry(
                 location,
                 Optional.empty(),
                 Optional.empty(),
-                EntryStatus.CORRUPT,
+                error.isPresent() ? EntryStatus.UNREAD : EntryStatus.CORRUPT,
                 Recipients.NONE,
                 Optional.empty(),
                 Checks.NONE,
@@ -107,7 +107,7 @@ public record BackupEntry(
     BackupEntry with(List<VerificationName> results) {
         Optional<VerificationName> valid =
                 results.stream().max(VerificationName.VALIDITY).filter(name -> name.outcome() != Outcome.UNREADABLE);
-        if (status == EntryStatus.CORRUPT || valid.isEmpty()) {
+        if (!status.hasManifest() || valid.isEmpty()) {
             return this;
         }
         boolean damaged = valid.get().outcome() == Outcome.DAMAGED;

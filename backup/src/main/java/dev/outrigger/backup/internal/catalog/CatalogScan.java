@@ -207,7 +207,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         }
         manifests++;
         if (timestamp.equals(Optional.of(CatalogCache.CORRUPT))) {
-            add(corrupt(listed, Optional.empty()));
+            add(withoutManifest(listed, Optional.empty()));
         } else if (timestamp.isPresent() && !retention.needs(listed.id())) {
             add(new Found(listed, new CatalogPosition(timestamp, listed.id()), Optional.empty()));
         } else {
@@ -270,14 +270,14 @@ final class CatalogScan implements BackupRepository.Visitor {
             if (repository.stat(listed.manifest().name()).equals(Optional.of(listed.manifest()))) {
                 cache.putTimestamp(listed.key(), CatalogCache.CORRUPT);
             }
-            return Optional.of(corrupt(listed, Optional.empty()));
+            return Optional.of(withoutManifest(listed, Optional.empty()));
         } catch (InterruptedIOException e) {
             throw e;
         } catch (IOException e) {
             failures.incrementAndGet();
             lastFailure.set(e);
             cache.forgetTimestamp(listed.key());
-            return Optional.of(corrupt(listed, Optional.of(Repositories.describe(e))));
+            return Optional.of(withoutManifest(listed, Optional.of(Repositories.describe(e))));
         }
         if (manifest.isEmpty()) {
             return Optional.empty();
@@ -302,8 +302,10 @@ final class CatalogScan implements BackupRepository.Visitor {
         return shared;
     }
 
-    private Found corrupt(Listed listed, Optional<String> error) {
-        return found(listed, CachedBackup.of(BackupEntry.corrupt(listed.id(), location, error), Optional.of(Set.of())));
+    private Found withoutManifest(Listed listed, Optional<String> error) {
+        return found(
+                listed,
+                CachedBackup.of(BackupEntry.withoutManifest(listed.id(), location, error), Optional.of(Set.of())));
     }
 
     private static Found found(Listed listed, CachedBackup backup) {

@@ -10,8 +10,15 @@ public enum EntryStatus {
     PARTIAL,
     /** The last verification found a missing or corrupt file. */
     DAMAGED,
-    /** The manifest is unreadable, or its signature is wrong. */
-    CORRUPT;
+    /** The manifest is malformed, or its signature is wrong. */
+    CORRUPT,
+    /** The store has not returned the manifest, for example for lack of permission. The backup may be intact. */
+    UNREAD;
+
+    /** Tells whether more than the id and the location are known. */
+    public boolean hasManifest() {
+        return this != CORRUPT && this != UNREAD;
+    }
 
     /** Returns the value in JSON. */
     public String label() {

@@ -1,9 +1,11 @@
 package dev.outrigger.backup.internal.disk;
 
+import dev.outrigger.file.internal.FileFailures;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ public final class SyncingOutputStream extends OutputStream {
     private static final int MAX_UNFORCED_BYTES = 64 << 20;
 
     private final FileChannel channel;
+    private final Path path;
     private long unforcedBytes;
     private boolean endsWithHole;
     private @Nullable Thread forceThread;
@@ -40,9 +43,11 @@ public final class SyncingOutputStream extends OutputStream {
      * Creates a stream that writes to a channel, and closes the channel when it is closed.
      *
      * @param channel open for writing
+     * @param path the file of the channel, which each failure names
      */
-    public SyncingOutputStream(FileChannel channel) {
+    public SyncingOutputStream(FileChannel channel, Path path) {
         this.channel = channel;
+        this.path = path;
     }
 
     @Override
@@ -53,7 +58,7 @@ public final class SyncingOutputStream extends OutputStream {
             int count = Math.min(MAX_WRITE_BYTES, end - at);
             endsWithHole = count >= MIN_HOLE_BYTES && Arrays.equals(bytes, at, at + count, ZEROES, 0, count);
             if (endsWithHole) {
-                channel.position(channel.position() + count);
+                move(count);
             } else {
                 writeFully(ByteBuffer.wrap(bytes, at, count));
             }
@@ -64,9 +69,21 @@ public final class SyncingOutputStream extends OutputStream {
         }
     }
 
+    private void move(int bytes) throws IOException {
+        try {
+            channel.position(channel.position() + bytes);
+        } catch (IOException e) {
+            throw FileFailures.at(path, e);
+        }
+    }
+
     private void writeFully(ByteBuffer buffer) throws IOException {
-        while (buffer.hasRemaining()) {
-            channel.write(buffer);
+        try {
+            while (buffer.hasRemaining()) {
+                channel.write(buffer);
+            }
+        } catch (IOException e) {
+            throw FileFailures.at(path, e);
         }
     }
 
@@ -106,14 +123,18 @@ public final class SyncingOutputStream extends OutputStream {
         awaitForceThread();
         rethrowFailure();
         completeLength();
-        channel.force(true);
+        try {
+            channel.force(true);
+        } catch (IOException e) {
+            throw FileFailures.at(path, e);
+        }
     }
 
     /** Writes the last byte of a hole at the end, because a position behind the end does not make the file longer. */
     private void completeLength() throws IOException {
         if (endsWithHole) {
             endsWithHole = false;
-            channel.position(channel.position() - 1);
+            move(-1);
             writeFully(ByteBuffer.allocate(1));
         }
     }
@@ -137,7 +158,9 @@ public final class SyncingOutputStream extends OutputStream {
     private void rethrowFailure() throws IOException {
         IOException first = failure;
         if (first != null) {
-            throw new IOException("a part of the file could not be brought to disk: " + first.getMessage(), first);
+            throw FileFailures.at(
+                    path,
+                    new IOException("a part of the file could not be brought to disk: " + first.getMessage(), first));
         }
     }
 
@@ -151,6 +174,8 @@ public final class SyncingOutputStream extends OutputStream {
         awaitForceThread();
         try (channel) {
             completeLength();
+        } catch (IOException e) {
+            throw FileFailures.at(path, e);
         }
         rethrowFailure();
     }

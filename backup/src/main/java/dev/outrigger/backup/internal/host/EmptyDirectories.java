@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileModes;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
@@ -60,10 +61,11 @@ public final class EmptyDirectories {
             return; // The backup can also be that of another source.
         }
         Path table = shard.normalize();
+        FileModes modes = FileModes.inStaged(table);
         byte[] json = schema.getBytes(UTF_8);
         for (String name :
                 JsonReader.object(json, json.length).optionalStrings(FIELD).orElse(List.of())) {
-            DurableFile.createDirectories(resolve(table, name));
+            DurableFile.createDirectories(resolve(table, name), modes);
         }
     }
 

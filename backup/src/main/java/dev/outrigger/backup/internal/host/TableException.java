@@ -31,7 +31,10 @@ public class TableException extends IOException {
             return "Permission denied";
         }
         String reason = failure instanceof FileSystemException e ? e.getReason() : failure.getMessage();
-        return reason == null || reason.contains("/") ? failure.getClass().getSimpleName() : reason;
+        // The system's own words can have a slash: "Input/output error".
+        return reason == null || (reason.contains("/") && !(failure instanceof FileSystemException))
+                ? failure.getClass().getSimpleName()
+                : reason;
     }
 
     /** Returns a name in quotes for a message: shortened, and without characters that could forge lines of a log. */

@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.http;
 
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.BackupPage;
-import dev.outrigger.backup.internal.catalog.EntryStatus;
 import dev.outrigger.backup.internal.jobs.BackupJson;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
@@ -97,7 +96,7 @@ final class CatalogJson {
                         origin -> origin.write(json),
                         () -> json.nullField("writer").nullField("sequence").nullField("rule"));
         json.field("retention", entry.retention().orElse(null));
-        if (entry.status() == EntryStatus.CORRUPT) {
+        if (!entry.status().hasManifest()) {
             json.nullField("encrypted");
         } else {
             json.field("encrypted", entry.recipients().encrypt());

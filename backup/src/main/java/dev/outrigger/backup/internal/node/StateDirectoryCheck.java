@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
@@ -58,7 +59,8 @@ public final class StateDirectoryCheck implements HealthCheck {
             return HealthResult.unhealthy("no backup or restore can start: permission denied in " + directory)
                     .withAction("Let the user of this process write to " + directory + " and all that is in it");
         } catch (IOException e) {
-            return HealthResult.unhealthy("no backup or restore can start: " + e.getMessage())
+            return HealthResult.unhealthy("no backup or restore can start: "
+                            + FileFailures.at(directory, e).getMessage())
                     .withAction("Free space on the disk of " + directory + ". If it has space, repair the disk");
         }
     }

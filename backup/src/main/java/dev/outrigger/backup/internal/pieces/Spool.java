@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.pieces;
 
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.file.internal.FileFailures;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -59,7 +60,7 @@ final class Spool implements Closeable {
             }
             write(file, ByteBuffer.wrap(line));
         } catch (IOException e) {
-            throw StoreException.of(SUBJECT, e);
+            throw StoreException.of(SUBJECT, FileFailures.at(directory, e));
         }
     }
 
@@ -83,7 +84,7 @@ final class Spool implements Closeable {
                 }
             }
         } catch (IOException e) {
-            throw StoreException.of(SUBJECT, e);
+            throw StoreException.of(SUBJECT, FileFailures.at(directory, e));
         }
         return bytes.array();
     }

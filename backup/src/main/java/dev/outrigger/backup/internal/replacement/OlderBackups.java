@@ -80,8 +80,7 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
         do {
             BackupPage page = catalog.list(location, BackupCatalog.MAX_LIMIT, cursor);
             for (BackupEntry backup : page.backups()) {
-                unreadable +=
-                        backup.status() == EntryStatus.CORRUPT && backup.error().isEmpty() ? 1 : 0;
+                unreadable += backup.status() == EntryStatus.CORRUPT ? 1 : 0;
                 if (!isRestorable(backup, context)) {
                     continue;
                 }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.restore;
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -15,6 +16,8 @@ import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 
 /** Reads the backup of a restore or rehearsal, and reports each file that is damaged or in doubt. Safe for use by many threads. */
@@ -46,7 +49,21 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
             throw new CorruptArchiveException("the backup is damaged, so use another one: " + file + reason, e);
         } catch (FailedReadException e) {
             throw unread(shard.file(), e);
+        } catch (FileSystemException e) { // Each failure of the location has another type.
+            // A file that is gone, or is there already, has no reason, and is not the fault of the disk.
+            throw e.getReason() != null || e instanceof AccessDeniedException ? unwritten(directory, e) : e;
         }
+    }
+
+    /** Clients get the name within the shard, and the log the whole path. */
+    private static TableException unwritten(Path directory, FileSystemException failure) {
+        String file = String.valueOf(failure.getFile());
+        String prefix = directory + "/";
+        return new TableException(
+                "file: " + TableException.quoted(file.startsWith(prefix) ? file.substring(prefix.length()) : ".")
+                        + " cannot be written: " + TableException.reasonOf(failure)
+                        + " (expected: a data directory that works, has space, and that the process may write to)",
+                failure);
     }
 
     /** Reports a file if it is in doubt, and returns what to throw. */

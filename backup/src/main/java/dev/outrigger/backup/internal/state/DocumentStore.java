@@ -133,7 +133,7 @@ public final class DocumentStore<D> implements AutoCloseable {
             // The disk may have failed, not the document: the next start tries again.
             unreadable.incrementAndGet();
             unreadableFiles.add(file);
-            LOG.error("{}: {} cannot be read; the file is not changed", format.name, file.getFileName(), e);
+            LOG.error("{}: {} cannot be read; the file is not changed", format.name, file, e);
             return;
         }
         try {

@@ -16,6 +16,7 @@ import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.backup.store.file.DiskErrors.Access;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileModes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -127,14 +128,15 @@ public final class DirectoryStore implements ObjectStore {
         return call(Access.READ, () -> open(name, currentDirectory().resolve(name.value())));
     }
 
-    private static Optional<InputStream> open(ObjectName name, Path file) throws IOException {
+    private Optional<InputStream> open(ObjectName name, Path file) throws IOException {
         if (FileVersion.of(file).isEmpty()) {
             return Optional.empty();
         }
         try {
             FileChannel channel = FileChannel.open(file, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
             StoredObject object = new StoredObject(name, channel.size(), "");
-            return Optional.of(new ExactInputStream(Channels.newInputStream(channel), object));
+            return Optional.of(new ExactInputStream(
+                    new DirectoryInputStream(Channels.newInputStream(channel), file, location), object));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -348,7 +350,9 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     private Path createDirectory() throws IOException {
-        DurableFile.createDirectories(directory(), LinkOption.NOFOLLOW_LINKS);
+        Path directory = directory();
+        FileModes modes = FileModes.inShared(DiskErrors.existingPartOf(directory));
+        DurableFile.createDirectories(directory, modes, LinkOption.NOFOLLOW_LINKS);
         return currentDirectory(); // Checks again: a link may have been created in place of a missing directory.
     }
 

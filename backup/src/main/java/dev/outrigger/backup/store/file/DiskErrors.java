@@ -100,8 +100,9 @@ public final class DiskErrors {
         if (e instanceof StoreException || !(converted instanceof StoreException)) {
             return converted;
         }
-        String failure = access.label + ": " + textOf(e);
         Path directory = existingPartOf(location.directory());
+        String failure =
+                access.label + ": " + StoreException.textOf(e) + " for " + placeOf(e, access, location, directory);
         if (isFull(e) || (access == Access.WRITE && isFull(e, directory))) {
             return new StoreFullException(failure, location, e);
         }
@@ -127,7 +128,8 @@ public final class DiskErrors {
                 : Optional.empty();
     }
 
-    private static Path existingPartOf(Path directory) {
+    /** Returns the directory, or the nearest one above it that this process can see. */
+    static Path existingPartOf(Path directory) {
         Path existing = directory;
         for (Path parent = existing.getParent();
                 parent != null && !Files.exists(existing);
@@ -137,17 +139,28 @@ public final class DiskErrors {
         return existing;
     }
 
-    private static String textOf(IOException e) {
-        if (e instanceof AccessDeniedException denied) {
-            return "permission denied" + placeOf(denied.getFile());
+    /** Returns the path that an operator must look at. It is spelled as in the location, since clients must not see where links lead. */
+    private static String placeOf(IOException e, Access access, FileLocation location, Path existing) {
+        boolean isDirectoryClosed =
+                e instanceof AccessDeniedException && (access != Access.READ || !Files.isExecutable(existing));
+        if (isDirectoryClosed || Files.isRegularFile(existing)) {
+            return existing.toString();
         }
-        return StoreException.textOf(e);
+        Path directory = location.directory();
+        return directory + nameIn(directory, e).map(name -> "/" + name).orElse("");
     }
 
-    /** Names a file, unless it is a temporary one: then its directory lacks the permission. */
-    private static String placeOf(String file) {
+    /** Returns the name of the object that has failed, unless the directory itself has. */
+    private static Optional<String> nameIn(Path directory, IOException e) {
+        String file = e instanceof FileSystemException system ? String.valueOf(system.getFile()) : "";
         // Not by way of a Path, which refuses a text that the locale cannot encode.
         String name = file.substring(file.lastIndexOf('/') + 1);
-        return TemporaryFile.objectNameOf(name).isPresent() ? "" : " for " + name;
+        try {
+            return file.equals(directory.toRealPath() + "/" + name)
+                    ? TemporaryFile.objectNameOf(name).or(() -> Optional.of(name))
+                    : Optional.empty();
+        } catch (IOException unresolved) {
+            return Optional.empty();
+        }
     }
 }

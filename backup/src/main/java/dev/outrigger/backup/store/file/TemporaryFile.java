@@ -5,6 +5,7 @@ import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileModes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,12 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,7 +43,7 @@ final class TemporaryFile implements Closeable {
         this.afterLink = afterLink;
     }
 
-    /** Creates the file, for its owner only. */
+    /** Creates the file, for its owner only unless the directory is set up for a group. */
     static TemporaryFile create(Path directory, ObjectName name) throws IOException {
         return create(directory, name, () -> {});
     }
@@ -53,11 +51,8 @@ final class TemporaryFile implements Closeable {
     /** Does the same for a test, which acts when the file has both names. */
     static TemporaryFile create(Path directory, ObjectName name, Runnable afterLink) throws IOException {
         Path path = directory.resolve(nameFor(name.value()));
-        FileChannel channel = FileChannel.open(
-                path,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        return new TemporaryFile(directory, path, new SyncingOutputStream(channel), afterLink);
+        FileChannel channel = FileModes.inShared(directory).withReadOnlyFiles().createFile(path);
+        return new TemporaryFile(directory, path, new SyncingOutputStream(channel, path), afterLink);
     }
 
     /** Returns the object that a temporary file belongs to; empty for other files. */

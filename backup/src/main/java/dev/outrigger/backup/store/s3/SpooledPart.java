@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
+import dev.outrigger.file.internal.FileFailures;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -95,9 +96,13 @@ final class SpooledPart extends PartBuffer {
             if (most == 0) {
                 return count == 0 ? 0 : -1;
             }
-            int read = file.read(ByteBuffer.wrap(target, offset, most), position);
-            position += Math.max(read, 0);
-            return read;
+            try {
+                int read = file.read(ByteBuffer.wrap(target, offset, most), position);
+                position += Math.max(read, 0);
+                return read;
+            } catch (IOException e) {
+                throw FileFailures.at(directory, e);
+            }
         }
     }
 }

@@ -155,21 +155,21 @@ class BackupCatalogTest {
                         .backups()
                         .get(2)
                         .withRetention(Optional.empty()))
-                .isEqualTo(BackupEntry.corrupt(new BackupId("a5"), LOCATION, Optional.empty()));
+                .isEqualTo(BackupEntry.withoutManifest(new BackupId("a5"), LOCATION, Optional.empty()));
         BackupPage page = location.catalog().list(3, Optional.empty());
         assertThat(page.next()).contains("~a5");
         assertThat(ids(location.catalog().list(3, Optional.of("~a5")))).containsExactly("c3", "d2");
     }
 
     @Test
-    void anUnreadableManifestIsCorruptAndAffectsNoOther() throws Exception {
+    void aManifestThatIsNotReturnedIsUnreadAndAffectsNoOther() throws Exception {
         makeFive();
         BackupCatalog catalog = catalog(failing(manifestName("c3")::equals));
         for (int i = 0; i < 2; i++) { // The second time, the others are in the cache.
             List<BackupEntry> listed = catalog.list(1_000, Optional.empty()).backups();
             assertThat(listed).hasSize(5);
             assertThat(listed.get(4).id()).isEqualTo(new BackupId("c3"));
-            assertThat(listed.get(4).status()).isEqualTo(EntryStatus.CORRUPT);
+            assertThat(listed.get(4).status()).isEqualTo(EntryStatus.UNREAD);
         }
     }
 

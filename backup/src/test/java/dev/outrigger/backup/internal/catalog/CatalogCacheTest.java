@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class CatalogCacheTest {
 
     private static final BackupEntry ENTRY =
-            BackupEntry.corrupt(new BackupId("b1"), "file:///backups", Optional.empty());
+            BackupEntry.withoutManifest(new BackupId("b1"), "file:///backups", Optional.empty());
 
     private final CatalogCache cache = new CatalogCache();
 

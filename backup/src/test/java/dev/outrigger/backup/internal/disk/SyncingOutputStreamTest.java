@@ -20,7 +20,7 @@ class SyncingOutputStreamTest {
     private static final int MIB = 1 << 20;
 
     private final BlockingFileChannel disk = new BlockingFileChannel();
-    private final SyncingOutputStream file = new SyncingOutputStream(disk);
+    private final SyncingOutputStream file = new SyncingOutputStream(disk, Path.of("/data/rows"));
     private final byte[] chunk = new byte[MIB];
 
     @TempDir
@@ -40,7 +40,7 @@ class SyncingOutputStreamTest {
         Path path = directory.resolve("f");
 
         try (SyncingOutputStream written = new SyncingOutputStream(
-                FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
+                FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), path)) {
             written.write(content[0]);
             written.write(content, 1, content.length - 1);
             written.force();
@@ -56,7 +56,7 @@ class SyncingOutputStreamTest {
         Path path = directory.resolve("f");
 
         try (SyncingOutputStream written = new SyncingOutputStream(
-                FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
+                FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), path)) {
             written.write(content);
         }
 
@@ -104,7 +104,7 @@ class SyncingOutputStreamTest {
 
         assertThatThrownBy(file::force)
                 .isInstanceOf(IOException.class)
-                .hasMessage("a part of the file could not be brought to disk: No space left on device");
+                .hasMessage("/data/rows: a part of the file could not be brought to disk: No space left on device");
         assertThatThrownBy(file::force).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> writeMib(1)).isInstanceOf(IOException.class);
         assertThatThrownBy(file::close).isInstanceOf(IOException.class);

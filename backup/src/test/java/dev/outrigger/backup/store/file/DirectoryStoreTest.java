@@ -20,6 +20,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -229,20 +230,22 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aMissingPermissionIsReportedWithTheNameOfTheFile() {
-        String file = "b1-cluster-metadata.json";
-        assertThat(DiskErrors.translate(
-                        new AccessDeniedException("/backups/" + file),
-                        DiskErrors.Access.READ,
-                        new FileLocation("/backups")))
-                .hasMessage("file:///backups: reading: permission denied for " + file
+    void aFailureNamesItsPathAsTheLocationSpellsIt() throws IOException {
+        Path real = Files.createDirectory(root.resolve("real")).toRealPath();
+        Path link = Files.createSymbolicLink(root.resolve("link"), real);
+        FileLocation at = new FileLocation(link.toString());
+        String temporary = real + "/.b1.json.0123456789abcdef.part";
+
+        assertThat(DiskErrors.translate(new AccessDeniedException(real + "/b1.json"), DiskErrors.Access.READ, at))
+                .hasMessage(at + ": reading: permission denied for " + link + "/b1.json"
                         + " (expected: files and a directory that this node may read and write)");
-        String temporary = "." + file + ".0123456789abcdef.part";
+        assertThat(DiskErrors.translate(new AccessDeniedException(real.toString()), DiskErrors.Access.READ, at))
+                .hasMessageContaining("permission denied for " + link + " (");
+        assertThat(DiskErrors.translate(new AccessDeniedException(temporary), DiskErrors.Access.WRITE, at))
+                .hasMessageContaining("permission denied for " + link + " (");
         assertThat(DiskErrors.translate(
-                        new AccessDeniedException("/backups/" + temporary),
-                        DiskErrors.Access.WRITE,
-                        new FileLocation("/backups")))
-                .hasMessageContaining("permission denied (expected:");
+                        new FileSystemException(temporary, null, "Input/output error"), DiskErrors.Access.WRITE, at))
+                .hasMessageContaining("Input/output error for " + link + "/b1.json (");
     }
 
     /** The system refuses a link to a directory with the error of a file system without hard links. */

@@ -15,6 +15,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileModes;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +51,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
     private final List<BackupPart> parts;
     private final Optional<String> file;
     private final Output output;
+    private final FileModes modes;
 
     // Guarded by this.
     private final Map<TableName, Integer> missingParts = new HashMap<>();
@@ -61,8 +63,9 @@ final class Extraction implements PartReceiver, AutoCloseable {
 
     private volatile boolean fileFound;
 
-    private Extraction(Path directory, List<BackupPart> parts, Optional<String> file, Output output) {
+    private Extraction(Path directory, List<BackupPart> parts, Optional<String> file, Output output, FileModes modes) {
         this.directory = directory;
+        this.modes = modes;
         this.parts = parts;
         this.file = file;
         this.output = output;
@@ -118,12 +121,12 @@ final class Extraction implements PartReceiver, AutoCloseable {
         DurableFile.createDirectories(directory);
         Files.createFile(directory.resolve(MARKER));
         DurableFile.forceDirectory(directory);
-        return new Extraction(directory, parts, file, output);
+        return new Extraction(directory, parts, file, output, FileModes.inShared(directory));
     }
 
     @Override
     public void metadata(TableMetadata metadata) throws IOException {
-        DurableFile.write(beginTable(metadata.name()).resolve(METADATA), metadata.encode());
+        DurableFile.write(beginTable(metadata.name()).resolve(METADATA), metadata.encode(), modes);
         describe(metadata);
     }
 
@@ -140,7 +143,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
     @Override
     public synchronized ArchiveDestination destination(BackupPart shard) throws IOException {
         beginTable(shard.table().name());
-        Path staged = createDirectory(shardDirectory(shard, INCOMPLETE));
+        Path staged = modes.createDirectory(shardDirectory(shard, INCOMPLETE));
         begunShards.add(staged);
         ArchiveDestination all = ArchiveDestination.directory(staged);
         return file.isEmpty()
@@ -157,14 +160,10 @@ final class Extraction implements PartReceiver, AutoCloseable {
     private synchronized Path beginTable(TableName table) throws IOException {
         Path staged = tableDirectory(table, INCOMPLETE);
         if (!begunTables.contains(table)) {
-            createDirectory(staged);
+            modes.createDirectory(staged);
             begunTables.add(table);
         }
         return staged;
-    }
-
-    private static Path createDirectory(Path path) throws IOException {
-        return Files.createDirectory(path, DurableFile.ownerOnly(path, "rwx------"));
     }
 
     @Override

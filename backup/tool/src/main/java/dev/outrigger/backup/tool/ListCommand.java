@@ -97,7 +97,7 @@ final class ListCommand extends LocationCommand {
             String signature =
                     valid.contains(backup.id()) ? "valid" : invalid.contains(backup.id()) ? INVALID : NOT_CHECKED;
             rows.add(
-                    backup.status() == EntryStatus.CORRUPT
+                    !backup.status().hasManifest()
                             ? withoutManifest(repository, backup)
                             : new Row(backup, backup.status().label(), signature, Optional.empty()));
         }
@@ -112,7 +112,7 @@ final class ListCommand extends LocationCommand {
                 .collect(Collectors.toSet());
     }
 
-    /** The catalog calls all of these corrupt, and does not keep the reason. */
+    /** The catalog does not keep the reason why a manifest is corrupt. */
     private static Row withoutManifest(BackupRepository repository, BackupEntry backup) throws IOException {
         if (backup.error().isPresent()) {
             return new Row(backup, "unread", NOT_CHECKED, backup.error().map(ToolException::reword));

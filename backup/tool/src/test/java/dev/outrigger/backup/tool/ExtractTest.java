@@ -1,15 +1,20 @@
 package dev.outrigger.backup.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class ExtractTest extends ToolTestBase {
 
@@ -34,6 +39,25 @@ class ExtractTest extends ToolTestBase {
         assertThat(tree("shard")).containsExactly("orders/2/a.txt", "orders/2/sub/b.txt");
         assertThat(shard.out()).contains(home + "/shard/orders/2\n");
         assertThat(tree("file")).containsExactly("b.txt");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aDirectoryThatIsSetUpForAGroupGetsFilesThatTheGroupCanRead() throws Exception {
+        backups.small("b1");
+        Path shared = Files.createDirectory(home.resolve("shared"));
+        assumeTrue(
+                Files.getPosixFilePermissions(shared).contains(PosixFilePermission.GROUP_READ), "the umask forbids it");
+        Files.setAttribute(shared, "unix:mode", 02755);
+
+        run("extract backups b1 --to shared").succeeded();
+
+        for (String name : tree("shared")) {
+            Path file = shared.resolve(name);
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
+            assertThat(Files.getPosixFilePermissions(file.getParent()))
+                    .isEqualTo(PosixFilePermissions.fromString("rwxr-x---"));
+        }
     }
 
     @Test
