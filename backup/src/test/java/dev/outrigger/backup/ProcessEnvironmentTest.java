@@ -137,6 +137,20 @@ class ProcessEnvironmentTest {
     }
 
     @Test
+    void aNodeBacksUpToTheEndpointOfTheSdkAndNamesAHostThatIsUnknown() throws Exception {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost store.test\n");
+        List<String> names = List.of("-Djdk.net.hosts.file=" + hosts);
+        List<String> keys = List.of("AWS_ACCESS_KEY_ID=known", "AWS_SECRET_ACCESS_KEY=secret");
+        try (FakeS3 s3 = new FakeS3()) {
+            assertThat(node(with(keys, "AWS_ENDPOINT_URL=http://store.test:" + s3.port()), names, "s3://backups/kv"))
+                    .contains("check: healthy", "backup: 200")
+                    .doesNotContain("foreign thread");
+        }
+        assertThat(node(with(keys, "AWS_ENDPOINT_URL=http://typo.test:1"), names, "s3://backups/kv"))
+                .containsPattern("backup: 503.*unknown host.*; the host is typo.test:1");
+    }
+
+    @Test
     void missingCredentialsHaveAMessageOfTheirOwn() {
         assertThat(node(List.of("OUTRIGGER_S3_ENDPOINT=http://127.0.0.1:1"), List.of(), "s3://backups/kv"))
                 .contains(

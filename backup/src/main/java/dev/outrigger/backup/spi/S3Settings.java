@@ -49,7 +49,7 @@ public final class S3Settings {
         return new Builder();
     }
 
-    /** The address of the store; empty for Amazon S3. */
+    /** The address of the store; empty for the one that the AWS SDK finds. */
     public Optional<URI> endpoint() {
         return endpoint;
     }
@@ -59,7 +59,7 @@ public final class S3Settings {
         return region;
     }
 
-    /** Whether the bucket is part of the path instead of the host name. */
+    /** Whether the bucket is part of the path instead of the host name, before the AWS SDK has looked for an endpoint. */
     public boolean pathStyle() {
         return pathStyle.orElse(endpoint.isPresent());
     }
@@ -163,7 +163,8 @@ public final class S3Settings {
          * Sets the address of an object store other than Amazon S3. This also changes the default of {@link #pathStyle}
          * to true.
          *
-         * <p>Default: Amazon S3.
+         * <p>Default: the endpoint that the AWS SDK finds in {@code AWS_ENDPOINT_URL_S3}, {@code AWS_ENDPOINT_URL} or the
+         * AWS profile. Otherwise Amazon S3.
          *
          * @param endpoint an {@code http} or {@code https} URL with a host. It may have a port and a path
          * @throws IllegalArgumentException if the URL has another scheme, has no host, or has a user, a query or a
@@ -188,8 +189,8 @@ public final class S3Settings {
          * Sets the region of the buckets, for which requests are signed.
          *
          * <p>Default: the region that the system property {@code aws.region}, or the variable {@code AWS_REGION} or
-         * {@code AWS_DEFAULT_REGION} names. If there is none and no {@link #endpoint}, that of the AWS profile or of
-         * the machine. Otherwise {@code us-east-1}.
+         * {@code AWS_DEFAULT_REGION} names. If there is none and no {@link #endpoint}, that of the AWS profile, and
+         * for Amazon S3 then that of the machine. Otherwise {@code us-east-1}.
          *
          * @throws IllegalArgumentException if the region is blank
          */
@@ -205,7 +206,8 @@ public final class S3Settings {
          * Sets whether a URL has the bucket in its path instead of its host name. Stores that have no DNS name for each
          * bucket need the path.
          *
-         * <p>Default: true if an {@link #endpoint} is set, and false for Amazon S3.
+         * <p>Default: true if an {@link #endpoint} is set or the AWS SDK finds one, and otherwise false. An endpoint
+         * that the SDK finds also follows {@code addressing_style = virtual} of the AWS profile.
          */
         public Builder pathStyle(boolean pathStyle) {
             this.pathStyle = Optional.of(pathStyle);

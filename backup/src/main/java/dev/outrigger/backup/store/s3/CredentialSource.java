@@ -19,9 +19,10 @@ import software.amazon.awssdk.regions.Region;
  * Where the credentials of a client come from: the host, a web identity, or the default chain of the AWS SDK. Safe for use by many threads.
  *
  * @param expected what is missing if the provider fails, for clients
+ * @param webIdentity whether the provider sends only {@link S3Operation#ASSUME_ROLE}
  * @param release closes what the provider uses
  */
-record CredentialSource(AwsCredentialsProvider provider, String expected, Runnable release) {
+record CredentialSource(AwsCredentialsProvider provider, String expected, boolean webIdentity, Runnable release) {
 
     /**
      * Chooses the source. Sends no request.
@@ -31,6 +32,7 @@ record CredentialSource(AwsCredentialsProvider provider, String expected, Runnab
     static CredentialSource of(
             S3Settings settings,
             S3Environment environment,
+            AwsProfile profile,
             SdkHttpClient http,
             Region region,
             ClientOverrideConfiguration configuration)
@@ -38,7 +40,7 @@ record CredentialSource(AwsCredentialsProvider provider, String expected, Runnab
         if (settings.credentials().isPresent()) {
             Supplier<S3Credentials> keys = settings.credentials().get();
             return new CredentialSource(
-                    () -> toAws(keys.get()), "some from the host's S3Settings.credentials", () -> {});
+                    () -> toAws(keys.get()), "some from the host's S3Settings.credentials", false, () -> {});
         }
         Optional<String> tokenFile = environment.first("aws.webIdentityTokenFile", "AWS_WEB_IDENTITY_TOKEN_FILE");
         // The default chain prefers keys too.
@@ -55,7 +57,7 @@ record CredentialSource(AwsCredentialsProvider provider, String expected, Runnab
             }
         }
         DefaultCredentialsProvider chain = DefaultCredentialsProvider.builder().build();
-        return new CredentialSource(chain, "some in the settings, or where the AWS SDK looks for them", chain::close);
+        return new CredentialSource(chain, profile.expectedCredentials(), false, chain::close);
     }
 
     private static AwsCredentials toAws(S3Credentials keys) {
@@ -69,7 +71,7 @@ record CredentialSource(AwsCredentialsProvider provider, String expected, Runnab
         try {
             return provider.resolveCredentials();
         } catch (RuntimeException e) {
-            throw new NoCredentialsException(expected, e);
+            throw new NoCredentialsException(expected, webIdentity, e);
         }
     }
 }

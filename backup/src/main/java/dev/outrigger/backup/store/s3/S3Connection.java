@@ -4,10 +4,8 @@ import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,10 +15,7 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
-import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
@@ -54,17 +49,25 @@ public final class S3Connection implements AutoCloseable {
         this.buffers = buffers;
         this.readAhead = new ObjectStore.ReadAhead(
                 new Semaphore(settings.maxConnections() / 2), new Semaphore(READ_AHEAD_BYTES));
+        Proxies proxies = new Proxies(environment);
         // Neither has a thread or a socket before the first request, so a failure here leaves nothing.
-        this.http = new S3HttpClient(settings, new Proxies(environment));
+        this.http = new S3HttpClient(settings, proxies);
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "outrigger-s3-timer");
             thread.setDaemon(true);
             return thread;
         });
-        Region region = region(environment);
+        AwsProfile profile = AwsProfile.load();
+        S3Endpoint endpoint = S3Endpoint.resolve(settings, environment, profile, http);
+        FailedHost failedHost = new FailedHost(settings, proxies, profile);
         this.credentials = CredentialSource.of(
-                settings, environment, http, region, configuration().build());
-        this.client = newClient(region);
+                settings,
+                environment,
+                profile,
+                http,
+                endpoint.region(),
+                configuration(failedHost).build());
+        this.client = newClient(endpoint, failedHost);
     }
 
     /**
@@ -86,26 +89,10 @@ public final class S3Connection implements AutoCloseable {
         }
     }
 
-    /** Asks profiles and the machine only for Amazon S3. There the default works too, since Amazon names the region of a bucket. */
-    private Region region(S3Environment environment) {
-        return settings.region()
-                .or(environment::region)
-                .map(Region::of)
-                .or(() -> settings.endpoint().isPresent() ? Optional.empty() : regionOfMachine())
-                .orElse(Region.US_EAST_1);
-    }
-
-    private static Optional<Region> regionOfMachine() {
-        try {
-            return Optional.of(DefaultAwsRegionProviderChain.builder().build().getRegion());
-        } catch (SdkClientException e) {
-            return Optional.empty();
-        }
-    }
-
-    private ClientOverrideConfiguration.Builder configuration() {
+    private ClientOverrideConfiguration.Builder configuration(FailedHost failedHost) {
         return ClientOverrideConfiguration.builder()
                 .scheduledExecutorService(timer)
+                .addExecutionInterceptor(failedHost)
                 .apiCallAttemptTimeout(settings.requestTimeout())
                 .retryStrategy(DefaultRetryStrategy.standardStrategyBuilder()
                         .maxAttempts(settings.attempts())
@@ -117,11 +104,11 @@ public final class S3Connection implements AutoCloseable {
                         .build());
     }
 
-    private S3Client newClient(Region region) {
+    private S3Client newClient(S3Endpoint endpoint, FailedHost failedHost) {
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(http)
-                .region(region)
-                .forcePathStyle(settings.pathStyle())
+                .region(endpoint.region())
+                .forcePathStyle(endpoint.pathStyle())
                 .credentialsProvider((AwsCredentialsProvider) credentials::resolve)
                 // Some stores refuse the SDK's own checksums or ignore them. All stores verify MD5.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
@@ -129,15 +116,13 @@ public final class S3Connection implements AutoCloseable {
                 .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
                 .disableMultiRegionAccessPoints(true)
                 .disableS3ExpressSessionAuth(true)
-                // Amazon names the region of a bucket when it is another one. Other stores have one endpoint for all.
-                .crossRegionAccessEnabled(settings.endpoint().isEmpty())
-                .overrideConfiguration(configuration()
+                .crossRegionAccessEnabled(endpoint.crossRegion())
+                .overrideConfiguration(configuration(failedHost)
                         .addExecutionInterceptor(new AttemptCount())
                         .addExecutionInterceptor(new EncryptionHeaders(settings))
                         .build());
-        settings.endpoint()
-                .map(endpoint -> URI.create(endpoint.toString().replaceFirst("/+$", "")))
-                .ifPresent(builder::endpointOverride);
+        // These two choose among Amazon's hosts. With an endpoint the AWS CLI ignores them, and the SDK would fail.
+        endpoint.url().ifPresent(url -> builder.endpointOverride(url).fipsEnabled(false).dualstackEnabled(false));
         return builder.build();
     }
 

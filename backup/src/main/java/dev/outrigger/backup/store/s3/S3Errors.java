@@ -134,14 +134,8 @@ final class S3Errors {
             return own.get();
         }
         Optional<NoCredentialsException> unsigned = cause(e, NoCredentialsException.class);
-        if (unsigned.isPresent()) { // STS or the source of the machine may come back, and so may the host's secrets.
-            return cause(unsigned.get(), AwsServiceException.class)
-                    .map(answer -> translate(answer, S3Operation.ASSUME_ROLE, location))
-                    .orElseGet(() -> new StoreException(
-                            Kind.WAIT,
-                            "no credentials (expected: " + unsigned.get().expected() + ")",
-                            location,
-                            e));
+        if (unsigned.isPresent()) {
+            return withoutCredentials(unsigned.get(), location);
         }
         if (status(e) == INSUFFICIENT_STORAGE || STORAGE_FULL.contains(code(e))) {
             return new StoreFullException(S3Reasons.answer(e, operation), location, e);
@@ -149,6 +143,19 @@ final class S3Errors {
         return isFault(e)
                 ? new StoreFaultException(S3Reasons.of(e, operation), location, e)
                 : new StoreException(kind(e), S3Reasons.of(e, operation), location, e);
+    }
+
+    private static IOException withoutCredentials(NoCredentialsException e, S3Location location) {
+        Optional<AwsServiceException> answer = cause(e, AwsServiceException.class);
+        if (answer.isPresent() && e.isOfWebIdentity()) {
+            return translate(answer.get(), S3Operation.ASSUME_ROLE, location);
+        }
+        // STS or the source of the machine may come back, and so may the host's secrets.
+        return new StoreException(
+                answer.map(S3Errors::kind).orElse(Kind.WAIT),
+                "no credentials (expected: " + e.expected() + ")" + FailedHost.suffix(e),
+                location,
+                e);
     }
 
     /** The other statuses of servers and their proxies mean too many requests, a timeout or an outage. */
@@ -188,10 +195,11 @@ final class S3Errors {
 
     /** Returns the first exception of a type among an exception and its causes. */
     static <T extends Throwable> Optional<T> cause(Throwable e, Class<T> type) {
-        return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
-                .limit(20) // Causes can form a cycle.
-                .filter(type::isInstance)
-                .map(type::cast)
-                .findFirst();
+        return causes(e).filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    /** Returns an exception and its causes. */
+    static Stream<Throwable> causes(Throwable e) {
+        return Stream.iterate(e, Objects::nonNull, Throwable::getCause).limit(20); // Causes can form a cycle.
     }
 }

@@ -23,9 +23,10 @@ final class S3Reasons {
     private S3Reasons() {}
 
     static String of(SdkException e, S3Operation operation) {
-        return S3Errors.status(e) == 0
+        String reason = S3Errors.status(e) == 0
                 ? operation + ": " + withoutAnswer(e)
                 : answer(e, operation) + " (expected: " + expected(e, operation) + ")";
+        return reason + FailedHost.suffix(e);
     }
 
     /** Returns operation, status and code. */

@@ -42,9 +42,10 @@ final class WebIdentity {
                 .roleArn(role)
                 .webIdentityTokenFile(Path.of(tokenFile))
                 .build();
-        return new CredentialSource(provider, "a token in AWS_WEB_IDENTITY_TOKEN_FILE, and an STS that answers", () -> {
-            provider.close();
-            sts.close();
-        });
+        return new CredentialSource(
+                provider, "a token in AWS_WEB_IDENTITY_TOKEN_FILE, and an STS that answers", true, () -> {
+                    provider.close();
+                    sts.close();
+                });
     }
 }

@@ -35,11 +35,19 @@ class S3ErrorsTest {
     }
 
     @Test
+    void aLoginThatEndsDuringAJobIsNotTakenForAWebIdentity() {
+        SdkException refusal = S3Exception.builder().statusCode(401).build();
+
+        assertThat(message(new NoCredentialsException("a login", false, refusal)))
+                .isEqualTo("s3://backups/p: no credentials (expected: a login)");
+    }
+
+    @Test
     void anUnknownHostAndMissingCredentialsAreToldApart() {
         SdkClientException unsent = SdkClientException.create("not sent", new UnknownHostException("store"));
         assertThat(message(SdkClientException.create("see the cause", unsent)))
                 .startsWith("s3://backups/p: PutObject: unknown host (expected: ");
-        assertThat(message(new NoCredentialsException("some", unsent)))
+        assertThat(message(new NoCredentialsException("some", false, unsent)))
                 .startsWith("s3://backups/p: no credentials (expected: ");
     }
 }

@@ -182,8 +182,9 @@ class S3StoreTest extends ObjectStoreContract {
             ObjectStore store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, prefix));
             assertThatThrownBy(() -> store.stat(NAME))
                     .isInstanceOf(IOException.class)
-                    .hasMessage("s3://backups/" + prefix
-                            + ": HeadObject: no connection (expected: a store or proxy that listens at its address)");
+                    .hasMessage(
+                            "s3://backups/" + prefix
+                                    + ": HeadObject: no connection (expected: a store or proxy that listens at its address); the host is 127.0.0.1:1");
         }
     }
 

@@ -52,18 +52,20 @@ final class ReadOnlyStores implements AutoCloseable {
         return BackupsBelow.search(this::open, location, () -> true);
     }
 
-    private S3Settings settings(S3Environment environment) {
+    private S3Settings settings(S3Environment environment) throws IOException {
+        // Unlike the endpoint of a node, the option goes with the region of the profile, as in the AWS CLI.
+        Optional<String> named = region.isPresent() ? region : environment.regionOrThatOfProfile();
         try {
             S3Settings.Builder given = S3Settings.builder();
             endpoint.map(URI::create).ifPresent(given::endpoint);
-            region.ifPresent(given::region);
-            return environment.complete(given.build());
+            named.ifPresent(given::region);
+            return given.build();
         } catch (IllegalArgumentException e) {
             // Without the cause, which may quote a password.
             throw new ToolException(
                     ExitCode.USAGE,
-                    "the settings for S3 are malformed (expected: http://host:port or https://host:port in --s3-endpoint or"
-                            + " AWS_ENDPOINT_URL, a name in --s3-region, and well-formed profile files)");
+                    "the settings for S3 are malformed (expected: http://host:port or https://host:port in --s3-endpoint,"
+                            + " and a name in --s3-region)");
         }
     }
 

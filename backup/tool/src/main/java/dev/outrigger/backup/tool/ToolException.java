@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.s3.MalformedAwsSettingsException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -32,6 +33,9 @@ final class ToolException extends RuntimeException {
         if (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError) {
             return new ToolException(ExitCode.FAILED, "there is not enough memory; give java more with -Xmx", failure);
         }
+        if (failure instanceof MalformedAwsSettingsException malformed) {
+            return new ToolException(ExitCode.USAGE, reword(malformed.reason()), failure);
+        }
         if (failure instanceof StoreException store) {
             return new ToolException(ExitCode.STORE, describe(store), failure);
         }
@@ -47,11 +51,11 @@ final class ToolException extends RuntimeException {
     static String reword(String message) {
         return message.replace(
                         "some in the settings, or where the AWS SDK looks for them",
-                        "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with a profile that has keys or a role")
+                        "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with a profile that has keys, a role or single sign-on")
                 .replace("in s3-region", "in --s3-region or AWS_REGION")
                 .replace(
                         "that listens at its address",
-                        "that listens at the address in --s3-endpoint or AWS_ENDPOINT_URL")
+                        "that listens at the address in --s3-endpoint, AWS_ENDPOINT_URL or the profile")
                 .replace("one within the time limits of S3Settings", "a store that answers")
                 .replace("this node may read and write", "this user may read")
                 .replace("this node", "this machine")

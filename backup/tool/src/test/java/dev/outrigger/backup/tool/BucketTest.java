@@ -41,9 +41,9 @@ class BucketTest extends ToolTestBase {
     private Run s3(String line) {
         return Run.in(
                 home,
-                Map.of("AWS_ENDPOINT_URL", bucket.endpoint(), "AWS_REGION", "eu-west-3"),
+                Map.of("AWS_REGION", "eu-west-3"),
                 false,
-                line.split(" +"));
+                (line + " --s3-endpoint " + bucket.endpoint()).split(" +"));
     }
 
     @Test
@@ -64,7 +64,7 @@ class BucketTest extends ToolTestBase {
     }
 
     @Test
-    void allCommandsWorkWithTheUsualVariables() throws Exception {
+    void allCommandsWorkInABucket() throws Exception {
         assertThat(s3("list s3://backups").succeeded().out())
                 .contains("No backups at s3://backups\n", "  s3://backups/prod\n");
         assertThat(s3("list" + AT).succeeded().out()).contains("orders, users");

@@ -41,7 +41,10 @@ class IncrementalTest extends ToolTestBase {
 
     private Run tool(String line) {
         return Run.in(
-                home, Map.of("AWS_ENDPOINT_URL", bucket.endpoint(), "AWS_REGION", "eu-west-3"), false, line.split(" "));
+                home,
+                Map.of("AWS_REGION", "eu-west-3"),
+                false,
+                (line + " --s3-endpoint " + bucket.endpoint()).split(" "));
     }
 
     private Path directory(String location) {

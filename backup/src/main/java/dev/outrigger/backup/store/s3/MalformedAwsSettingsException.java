@@ -1,0 +1,14 @@
+package dev.outrigger.backup.store.s3;
+
+import dev.outrigger.backup.store.StoreException;
+import org.jspecify.annotations.Nullable;
+
+/** Thrown if the profile files, or an endpoint in them or in a variable, cannot be used. No request was sent. */
+public final class MalformedAwsSettingsException extends StoreException {
+
+    private static final long serialVersionUID = 1L;
+
+    MalformedAwsSettingsException(String reason, @Nullable Throwable cause) {
+        super(Kind.REFUSED, reason, "S3 client", cause);
+    }
+}

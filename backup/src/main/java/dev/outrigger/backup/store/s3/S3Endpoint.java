@@ -1,0 +1,107 @@
+package dev.outrigger.backup.store.s3;
+
+import dev.outrigger.backup.spi.S3Settings;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/**
+ * Where requests go, and all that depends on it. The settings come first; without an endpoint in them, the AWS SDK finds it.
+ *
+ * @param url empty if the SDK derives it from the region
+ * @param crossRegion whether the store names the region of a bucket when it is another one, as Amazon does
+ */
+record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean crossRegion) {
+
+    private static final String[] VARIABLES = {
+        "aws.endpointUrlS3", "aws.endpointUrl", "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"
+    };
+
+    /** Sends no request to a store. */
+    static S3Endpoint resolve(S3Settings given, S3Environment environment, AwsProfile profile, SdkHttpClient http)
+            throws MalformedAwsSettingsException {
+        Optional<Region> named = given.region().or(environment::region).map(Region::of);
+        if (given.endpoint().isPresent()) { // The profile may be meant for another store.
+            return of(given, named, false);
+        }
+        S3Settings found = withEndpointOfSdk(given, environment, profile, http);
+        boolean amazon = found.endpoint()
+                .map(url -> url.getHost().matches("(?i).*\\.amazonaws\\.com(\\.cn)?"))
+                .orElse(true);
+        Optional<Region> region = named.or(() -> profile.property("region").map(Region::of))
+                .or(() -> amazon ? regionOfMachine() : Optional.empty());
+        return of(found, region, amazon);
+    }
+
+    private static S3Endpoint of(S3Settings settings, Optional<Region> region, boolean crossRegion) {
+        return new S3Endpoint(
+                settings.endpoint().map(url -> URI.create(url.toString().replaceFirst("/+$", ""))),
+                settings.pathStyle(),
+                region.orElse(Region.US_EAST_1),
+                crossRegion);
+    }
+
+    private static S3Settings withEndpointOfSdk(
+            S3Settings given, S3Environment environment, AwsProfile profile, SdkHttpClient http)
+            throws MalformedAwsSettingsException {
+        S3Settings.Builder found = given.toBuilder();
+        // The AWS CLI reads this, and the SDK does not. Some stores refuse a bucket in the path.
+        if (!given.pathStyle() && profile.property("s3.addressing_style").equals(Optional.of("virtual"))) {
+            found.pathStyle(false);
+        }
+        try {
+            askSdk(environment, profile, http).ifPresent(found::endpoint);
+        } catch (IllegalArgumentException e) {
+            // Without the cause, which may quote a password.
+            throw new MalformedAwsSettingsException(
+                    "the endpoint in AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL or " + profile
+                            + " is empty or malformed (expected: http://host:port or https://host:port)",
+                    null);
+        }
+        return found.build();
+    }
+
+    /** Only a finished client tells its endpoint, and its path style cannot be changed then. So this one serves nothing else. */
+    private static Optional<URI> askSdk(S3Environment environment, AwsProfile profile, SdkHttpClient http) {
+        try (S3Client client = S3Client.builder()
+                .httpClient(http)
+                .region(Region.US_EAST_1)
+                .credentialsProvider(AnonymousCredentialsProvider.create())
+                .build()) {
+            return client.serviceClientConfiguration().endpointOverride();
+        } catch (RuntimeException e) {
+            if (!isAboutUrl(e)) {
+                throw new IllegalStateException("a setting other than the endpoint is malformed", e);
+            }
+            // The SDK fails at a variable that is empty, which the AWS CLI skips, or that has spaces around it.
+            return Optional.of(environment
+                    .first(VARIABLES)
+                    .or(() -> profile.property("services")
+                            .flatMap(section -> profile.files().getSection("services", section))
+                            .flatMap(services -> services.property("s3.endpoint_url")))
+                    .or(() -> profile.property("endpoint_url"))
+                    .map(URI::create)
+                    .orElseThrow(() -> new IllegalArgumentException("empty endpoint")));
+        }
+    }
+
+    /** The SDK has no type for a URL without a scheme. */
+    private static boolean isAboutUrl(RuntimeException e) {
+        return S3Errors.cause(e, URISyntaxException.class).isPresent()
+                || String.valueOf(e.getMessage()).contains("URI scheme");
+    }
+
+    private static Optional<Region> regionOfMachine() {
+        try {
+            return Optional.of(DefaultAwsRegionProviderChain.builder().build().getRegion());
+        } catch (SdkClientException e) {
+            return Optional.empty();
+        }
+    }
+}
