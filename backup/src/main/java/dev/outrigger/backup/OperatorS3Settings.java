@@ -29,7 +29,11 @@ record OperatorS3Settings(Settings settings) {
                         new Field(Setting.S3_REGION, code.region(), s3::region),
                         new Field(Setting.S3_ENCRYPTION, code.encryption(), s3::encryption),
                         new Field(Setting.S3_KMS_KEY, code.kmsKey(), s3::kmsKey),
-                        new Field(Setting.S3_STORAGE_CLASS, code.storageClass(), s3::storageClass))
+                        new Field(Setting.S3_STORAGE_CLASS, code.storageClass(), s3::storageClass),
+                        new Field(
+                                Setting.S3_IGNORED_LIFECYCLE_RULE,
+                                code.ignoredLifecycleRule(),
+                                s3::ignoredLifecycleRule))
                 .filter(field -> !codeWins || field.ofCode().isEmpty())
                 .forEach(field -> settings.ifSet(field.setting(), field.setter()));
         return s3.build();

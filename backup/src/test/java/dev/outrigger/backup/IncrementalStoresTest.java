@@ -124,14 +124,29 @@ class IncrementalStoresTest {
     void backupsShareNothingIfALifecycleRuleExpiresObjects() throws Exception {
         startInBucket(settings -> settings);
         String series = backUp("b1").string("series");
-        s3.setHeader(
-                s3.keys("kv/pieces/"),
-                "x-amz-expiration",
-                "expiry-date=\"Fri, 23 Dec 2101 00:00:00 GMT\", rule-id=\"old\"");
+        announceExpiry("old");
 
         assertThat(at.post("/backup", at.request("b2", RULE)))
-                .contains("a lifecycle rule deletes objects at this location by their age");
+                .contains("lifecycle rule 'old'", "23 Dec 2101", "Ceph", "s3-ignored-lifecycle-rule");
         assertThat(manifest("b2").string("series")).isNotEqualTo(series);
+    }
+
+    @Test
+    void anIgnoredLifecycleRuleEndsNoSeriesAndAnyOtherDoes() throws Exception {
+        startInBucket(settings -> settings.ignoredLifecycleRule("backups"));
+        String series = backUp("b1").string("series");
+
+        announceExpiry("backups");
+        assertThat(at.post("/backup", at.request("b2", RULE))).doesNotContain("lifecycle");
+        assertThat(manifest("b2").string("series")).isEqualTo(series);
+
+        announceExpiry("backups-2");
+        assertThat(at.post("/backup", at.request("b3", RULE))).contains("lifecycle rule 'backups-2'");
+        assertThat(manifest("b3").string("series")).isNotEqualTo(series);
+
+        announceExpiry("");
+        assertThat(at.post("/backup", at.request("b4", RULE))).contains("rule without an id", "give the rule an id");
+        assertThat(manifest("b4").string("series")).isNotEqualTo(manifest("b3").string("series"));
     }
 
     @Test
@@ -248,6 +263,13 @@ class IncrementalStoresTest {
             assertThat(first.await(job, "completed").object("result").string("status"))
                     .isEqualTo("fine");
         }
+    }
+
+    private void announceExpiry(String rule) {
+        s3.setHeader(
+                s3.keys("kv/pieces/"),
+                "x-amz-expiration",
+                "expiry-date=\"Fri, 23 Dec 2101 00:00:00 GMT\", rule-id=\"" + rule + "\"");
     }
 
     private void lockUntil(Instant end) {

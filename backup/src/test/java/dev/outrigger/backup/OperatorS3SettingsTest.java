@@ -24,6 +24,8 @@ class OperatorS3SettingsTest {
             "https://store:9000/s3",
             "OUTRIGGER_S3_REGION",
             "auto",
+            "OUTRIGGER_S3_IGNORED_LIFECYCLE_RULE",
+            "Old versions, 30 days",
             "OUTRIGGER_S3_STORAGE_CLASS",
             "glacier_ir"));
     private static final S3Settings CODE =
@@ -48,6 +50,7 @@ class OperatorS3SettingsTest {
             assertThat(s3.endpoint()).contains(URI.create("https://store:9000/s3"));
             assertThat(s3.pathStyle()).isTrue();
             assertThat(s3.storageClass()).contains("GLACIER_IR");
+            assertThat(s3.ignoredLifecycleRule()).contains("Old versions, 30 days");
             assertThat(s3.attempts()).isEqualTo(7);
         });
     }

@@ -93,7 +93,9 @@ public enum Setting {
     /** The files with other keys whose signatures are accepted. */
     BACKUP_ACCEPT_SIGNING_KEY_FILE("files separated by commas, or none"),
     /** Whether a node with a signing key restores backups without a signature. */
-    BACKUP_ACCEPT_UNSIGNED("true or false");
+    BACKUP_ACCEPT_UNSIGNED("true or false"),
+    /** The lifecycle rule that deletes no current objects, although the store announces that it does. */
+    S3_IGNORED_LIFECYCLE_RULE("the id of one lifecycle rule");
 
     private final String expected;
 

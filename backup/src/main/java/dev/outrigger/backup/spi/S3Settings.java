@@ -28,6 +28,7 @@ public final class S3Settings {
     private final Optional<String> encryption;
     private final Optional<String> kmsKey;
     private final Optional<String> storageClass;
+    private final Optional<String> ignoredLifecycleRule;
 
     private S3Settings(Builder builder) {
         this.endpoint = builder.endpoint;
@@ -42,6 +43,7 @@ public final class S3Settings {
         this.encryption = builder.encryption;
         this.kmsKey = builder.kmsKey;
         this.storageClass = builder.storageClass;
+        this.ignoredLifecycleRule = builder.ignoredLifecycleRule;
     }
 
     /** Returns a builder with the defaults for Amazon S3. */
@@ -109,6 +111,11 @@ public final class S3Settings {
         return storageClass;
     }
 
+    /** The id of the lifecycle rule that ends no series of incremental backups; empty for none. */
+    public Optional<String> ignoredLifecycleRule() {
+        return ignoredLifecycleRule;
+    }
+
     /** Returns a builder with these settings. */
     public Builder toBuilder() {
         Builder builder = new Builder();
@@ -124,6 +131,7 @@ public final class S3Settings {
         builder.encryption = encryption;
         builder.kmsKey = kmsKey;
         builder.storageClass = storageClass;
+        builder.ignoredLifecycleRule = ignoredLifecycleRule;
         return builder;
     }
 
@@ -156,6 +164,7 @@ public final class S3Settings {
         private Optional<String> encryption = Optional.empty();
         private Optional<String> kmsKey = Optional.empty();
         private Optional<String> storageClass = Optional.empty();
+        private Optional<String> ignoredLifecycleRule = Optional.empty();
 
         private Builder() {}
 
@@ -360,6 +369,24 @@ public final class S3Settings {
             this.storageClass =
                     Optional.of(matching("storageClass", name.strip(), "[\\w.-]{1,64}", "a name such as STANDARD_IA")
                             .toUpperCase(Locale.ROOT));
+            return this;
+        }
+
+        /**
+         * Names one lifecycle rule that deletes no current objects, although the store announces that it does. Ceph
+         * announces this for a rule that expires only noncurrent versions. The id applies to all buckets.
+         *
+         * <p>Default: none, so incremental backups share no pieces if the store announces any expiry.
+         *
+         * <p>A store announces only one rule for an object, so the ignored rule can hide another. Make sure that no
+         * rule of the bucket expires current objects: it would delete pieces that the newest backup needs.
+         *
+         * @param id as in the configuration of the bucket, or in the warning of a backup. Its case matters
+         * @throws IllegalArgumentException if the id is blank, or has a control character
+         */
+        public Builder ignoredLifecycleRule(String id) {
+            this.ignoredLifecycleRule =
+                    Optional.of(matching("ignoredLifecycleRule", id.strip(), "\\P{Cntrl}+", "the id of one rule"));
             return this;
         }
 

@@ -71,13 +71,13 @@ public interface ObjectStore extends AutoCloseable {
      *
      * @param lockedUntil until when nobody can destroy this version of the object: the end of its retention by Object Lock in compliance
      *     mode. Empty if it has none, or the caller may not read it
-     * @param expires whether a lifecycle rule will delete the object because of its age
+     * @param expiry the deletion that the store announces, unless the operator has its rule ignored
      */
-    record Protection(StoredObject object, Optional<Instant> lockedUntil, boolean expires) {}
+    record Protection(StoredObject object, Optional<Instant> lockedUntil, Optional<Expiry> expiry) {}
 
     /** Returns length, version and protection of an object, if it exists. Takes no more requests than {@link #stat}. */
     default Optional<Protection> protection(ObjectName name) throws IOException {
-        return stat(name).map(object -> new Protection(object, Optional.empty(), false));
+        return stat(name).map(object -> new Protection(object, Optional.empty(), Optional.empty()));
     }
 
     /** Returns when an object was written, by the clock of the store, if the object exists. */

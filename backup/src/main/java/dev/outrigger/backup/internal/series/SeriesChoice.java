@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.store.Expiry;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -140,13 +141,26 @@ public final class SeriesChoice {
         if (member.isEmpty()) {
             return Optional.of("has lost a member file");
         }
-        if (member.get().expires()) {
-            warnings.accept(
-                    "a lifecycle rule deletes objects at this location by their age, so backups share no pieces."
-                            + " Let the rule expire only noncurrent versions, and the retention policy delete backups");
+        Optional<Expiry> expiry = member.get().expiry();
+        if (expiry.isPresent()) {
+            warnings.accept(warning(expiry.get()));
             return Optional.of("expires by a lifecycle rule");
         }
         return whyPinned(series, members);
+    }
+
+    private static String warning(Expiry expiry) {
+        return "the store announces that "
+                + expiry.rule()
+                        .map(rule -> "the lifecycle rule '" + rule + "'")
+                        .orElse("a lifecycle rule without an id")
+                + " deletes files of the last backup"
+                + expiry.date().map(date -> " on " + date).orElse("")
+                + ", so backups share no pieces. Let rules expire only noncurrent versions, and the retention policy"
+                + " delete backups. Ceph also announces rules for noncurrent versions: if no rule of the bucket"
+                + " expires current objects, "
+                + (expiry.rule().isPresent() ? "" : "give the rule an id and ")
+                + "set s3-ignored-lifecycle-rule to that id";
     }
 
     /** No piece of a series is removed while a member is unfinished, so each further member would stay too. */

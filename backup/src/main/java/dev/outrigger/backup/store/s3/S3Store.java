@@ -120,7 +120,9 @@ public final class S3Store implements ObjectStore {
                 : Optional.of(new Protection(
                         toStoredObject(name, head.get()),
                         lockedUntil,
-                        head.get().expiration() != null));
+                        ExpirationHeader.parse(
+                                head.get().expiration(),
+                                bucket.connection().settings().ignoredLifecycleRule())));
     }
 
     private StoredObject toStoredObject(ObjectName name, HeadObjectResponse head) throws IOException {
