@@ -139,18 +139,30 @@ class PermissionsTest {
     }
 
     @Test
-    void piecesOfAnotherUserAreNoDamage() throws Exception {
+    void noNewBackupRestsOnPiecesThatAVerificationWasDenied() throws Exception {
+        shell("install -d -m 700 -o 7001 backups");
+        table("7001/data/orders", "7001:7001", "700");
+        shell("head -c 2000000 /dev/zero > 7001/data/orders/sub/rows");
+        assertCompleted(node(7001, "022", "data", "backup b1"));
+        shell("chown 0 " + LOCATION + "/pieces/*.zst");
+
+        List<String> answers = node(7001, "022", "data", "/backups/b1/verify", "backup b2", "restore b2");
+        shell("chown -R 7001 backups");
+
+        assertThat(answers.get(0)).contains("permission denied for " + directory.resolve(LOCATION + "/pieces"));
+        assertCompleted(answers.subList(1, 3));
+        assertThat(node(7001, "022", "data", "/backups/b1/verify", "list").get(1))
+                .doesNotContain("\"status\":\"damaged\"");
+    }
+
+    @Test
+    void aBackupNamesTheDirectoryOfPiecesThatAnotherUserHasCreated() throws Exception {
         shell("install -d -m 700 -o 7001 backups");
         table("7001/data/orders", "7001:7001", "700");
         assertCompleted(node(7001, "022", "data", "backup b1"));
         shell("chown 0 " + LOCATION + "/pieces");
 
-        List<String> answers =
-                node(7001, "022", "data", "/backups/b1/verify", "/backups/b1/prove", "restore b1", "backup b2", "list");
-
-        assertThat(answers).allSatisfy(answer -> assertThat(answer).doesNotContain("damaged", "corrupt"));
-        assertThat(answers.subList(0, 4))
-                .allSatisfy(answer -> assertThat(answer).contains(denied(LOCATION + "/pieces")));
+        assertThat(node(7001, "022", "data", "backup b2").get(0)).contains(denied(LOCATION + "/pieces"));
     }
 
     @Test

@@ -93,12 +93,6 @@ public class StoreException extends IOException {
         return kind == Kind.REFUSED || getCause() instanceof EOFException;
     }
 
-    /** Tells whether a disk has refused the user of this process. That says nothing about the file: another user may read it. */
-    public boolean isPermissionDenied() {
-        return getCause() instanceof AccessDeniedException
-                || (getCause() instanceof StoreException cause && cause.isPermissionDenied());
-    }
-
     /** Tells whether a disk or a connection has not answered in time. Java has no type for the timeout of a network file system. */
     public static boolean isTimeout(IOException e) {
         return e instanceof InterruptedIOException

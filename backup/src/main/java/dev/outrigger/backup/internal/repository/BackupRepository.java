@@ -175,15 +175,13 @@ public final class BackupRepository implements AutoCloseable {
     }
 
     /**
-     * Tells whether a failure is <em>doubt</em>: the file fails again and again, while the store returns the manifest of its backup. A missing
-     * permission of a disk is none: it concerns this process, and the recorded damage would count for all nodes.
+     * Tells whether a failure is <em>doubt</em>: the file fails again and again, while the store returns the manifest of its backup.
      *
      * @throws IOException if the store fails for the manifest too, or in another way
      */
     public boolean isDoubt(FailedReadException failure, BackupId backup) throws IOException {
-        return !failure.isPermissionDenied()
-                && failure.persistsWhile(
-                        () -> store.read(new BackupNames(backup).manifest(), 1).isPresent());
+        return failure.persistsWhile(
+                () -> store.read(new BackupNames(backup).manifest(), 1).isPresent());
     }
 
     /** Returns length and version of a file, if it exists. */

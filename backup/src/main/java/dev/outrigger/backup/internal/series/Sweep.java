@@ -154,7 +154,9 @@ public final class Sweep {
             }
             return true;
         } catch (BadManifestException e) {
-            logStop(member, "has an unreadable manifest; delete that backup if it stays so");
+            logStop(
+                    member,
+                    "has an unreadable manifest; check that this node may read it, and delete that backup if it stays so");
             return false;
         }
     }

@@ -157,10 +157,7 @@ final class SharedDamage {
             Thread.currentThread().interrupt();
             throw Interrupts.toIoException(e);
         } catch (FailedReadException e) {
-            // A list of another user must not keep the damage of the other backups from being stored.
-            return e.isPermissionDenied()
-                    ? Optional.empty()
-                    : Optional.of(doubt(e, backup).orElseThrow(() -> e));
+            return Optional.of(doubt(e, backup).orElseThrow(() -> e));
         } catch (StoreException e) {
             if (!e.isPermanent()) {
                 throw e;

@@ -122,7 +122,9 @@ public final class S3Connection implements AutoCloseable {
                         .addExecutionInterceptor(new EncryptionHeaders(settings))
                         .build());
         // These two choose among Amazon's hosts. With an endpoint the AWS CLI ignores them, and the SDK would fail.
-        endpoint.url().ifPresent(url -> builder.endpointOverride(url).fipsEnabled(false).dualstackEnabled(false));
+        endpoint.url()
+                .ifPresent(
+                        url -> builder.endpointOverride(url).fipsEnabled(false).dualstackEnabled(false));
         return builder.build();
     }
 
