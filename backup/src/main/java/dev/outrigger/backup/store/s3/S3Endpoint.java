@@ -74,21 +74,27 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
                 .region(Region.US_EAST_1)
                 .credentialsProvider(AnonymousCredentialsProvider.create())
                 .build()) {
-            return client.serviceClientConfiguration().endpointOverride();
+            // Older versions return an empty URL where newer ones fail.
+            return client.serviceClientConfiguration()
+                    .endpointOverride()
+                    .map(url -> url.toString().isEmpty() ? firstNotBlank(environment, profile) : url);
         } catch (RuntimeException e) {
             if (!isAboutUrl(e)) {
                 throw new IllegalStateException("a setting other than the endpoint is malformed", e);
             }
-            // The SDK fails at a variable that is empty, which the AWS CLI skips, or that has spaces around it.
-            return Optional.of(environment
-                    .first(VARIABLES)
-                    .or(() -> profile.property("services")
-                            .flatMap(section -> profile.files().getSection("services", section))
-                            .flatMap(services -> services.property("s3.endpoint_url")))
-                    .or(() -> profile.property("endpoint_url"))
-                    .map(URI::create)
-                    .orElseThrow(() -> new IllegalArgumentException("empty endpoint")));
+            return Optional.of(firstNotBlank(environment, profile));
         }
+    }
+
+    /** The SDK stops at a variable that is empty, which the AWS CLI skips, or that has spaces around it. */
+    private static URI firstNotBlank(S3Environment environment, AwsProfile profile) {
+        return URI.create(environment
+                .first(VARIABLES)
+                .or(() -> profile.property("services")
+                        .flatMap(section -> profile.files().getSection("services", section))
+                        .flatMap(services -> services.property("s3.endpoint_url")))
+                .or(() -> profile.property("endpoint_url"))
+                .orElse(""));
     }
 
     /** The SDK has no type for a URL without a scheme. */
