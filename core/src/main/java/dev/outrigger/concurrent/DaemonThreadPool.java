@@ -95,30 +95,44 @@ public final class DaemonThreadPool implements Executor {
         return pool.isTerminated();
     }
 
-/** Accepts no more tasks, drops those that wait for a thread, and interrupts the others. Never for tasks that call the host. */
-public void shutdownNow() { pool.shutdownNow(); }
+    /** Accepts no more tasks, drops those that wait for a thread, and interrupts the others. Never for tasks that call the host. */
+    public void shutdownNow() {
+        pool.shutdownNow();
+    }
 
-/**
- * Accepts no more tasks, and waits without a limit until the threads have ended. For a caller that releases what the tasks use. An
- * interrupt does not end the wait, and its flag is set afterwards.
- *
- * @param onInterrupt should make the tasks end soon
- */
-public void join(Runnable onInterrupt) {
-  pool.shutdown();
-  boolean interrupted = false;
-  boolean ended = false;
-  while (!ended) {
-    try {
-      pool.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
-      for (Thread thread : started()) { thread.join(); }
-      ended = true;
-    } catch (InterruptedException e) { interrupted = true; onInterrupt.run(); }
-  }
-  if (interrupted) { Thread.currentThread().interrupt(); }
-}
+    /**
+     * Accepts no more tasks, and waits without a limit until the threads have ended. For a caller that releases what the tasks use. An
+     * interrupt does not end the wait, and its flag is set afterwards.
+     *
+     * @param onInterrupt should make the tasks end soon
+     */
+    public void join(Runnable onInterrupt) {
+        pool.shutdown();
+        boolean interrupted = false;
+        boolean ended = false;
+        while (!ended) {
+            try {
+                pool.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+                for (Thread thread : started()) {
+                    thread.join();
+                }
+                ended = true;
+            } catch (InterruptedException e) {
+                interrupted = true;
+                onInterrupt.run();
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
 
-private List<Thread> started() {
-  synchronized (threads) { return threads.values().stream().map(WeakReference::get).filter(Objects::nonNull).toList(); }
-}
+    private List<Thread> started() {
+        synchronized (threads) {
+            return threads.values().stream()
+                    .map(WeakReference::get)
+                    .filter(Objects::nonNull)
+                    .toList();
+        }
+    }
 }

@@ -5,31 +5,23 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.Enumeration;
+import java.util.Collections;
 import java.util.List;
 
 /**
  * Content in several small arrays, which a small heap can place more easily than a large one. The arrays are not copied.
  *
- * @param chunks of equal length; all but the last are full
+ * @param chunks of equal length; they are filled in order
  * @param length of the content in bytes
  */
 public record ChunkedBytes(List<byte[]> chunks, long length) {
 
-    public static final int CHUNK_BYTES = 128 << 10;
-
-    /** Reads a stream until it ends, or until there are at least so many bytes. */
-    public static ChunkedBytes read(InputStream in, int bytes) throws IOException {
-        List<byte[]> chunks = new ArrayList<>();
-        int chunkBytes = Math.min(CHUNK_BYTES, bytes);
+    /** Reads a stream into some chunks, until it ends or they are full. */
+    public static ChunkedBytes read(InputStream in, List<byte[]> chunks) throws IOException {
         long length = 0;
-        while (length < bytes && length == (long) chunks.size() * chunkBytes) {
-            byte[] chunk = new byte[chunkBytes];
-            length += in.readNBytes(chunk, 0, chunkBytes);
-            chunks.add(chunk);
+        for (byte[] chunk : chunks) {
+            length += in.readNBytes(chunk, 0, chunk.length);
         }
         return new ChunkedBytes(chunks, length);
     }
@@ -40,23 +32,13 @@ public record ChunkedBytes(List<byte[]> chunks, long length) {
         return (int) Math.max(0, Math.min(chunkBytes, length - chunk * chunkBytes));
     }
 
-    /** Reads the content from the beginning. The stream keeps no chunk that it has read. */
+    /** Reads the content from the beginning. */
     public InputStream open() {
-        Deque<InputStream> content = new ArrayDeque<>();
+        List<InputStream> content = new ArrayList<>();
         for (int i = 0; i < chunks.size(); i++) {
             content.add(new ByteArrayInputStream(chunks.get(i), 0, lengthOf(i)));
         }
-        return new SequenceInputStream(new Enumeration<>() {
-            @Override
-            public boolean hasMoreElements() {
-                return !content.isEmpty();
-            }
-
-            @Override
-            public InputStream nextElement() {
-                return content.remove();
-            }
-        });
+        return new SequenceInputStream(Collections.enumeration(content));
     }
 
     void writeTo(OutputStream out) throws IOException {

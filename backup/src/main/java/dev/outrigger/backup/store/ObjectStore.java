@@ -199,13 +199,13 @@ public interface ObjectStore extends AutoCloseable {
      * The limits for objects that are read before they are needed. All users of a connection share them.
      *
      * @param objects has a permit for each object that may be opened
-     * @param bytes has a permit for each byte that may be kept in memory
+     * @param memory for their content
      */
-    record ReadAhead(Semaphore objects, Semaphore bytes) {}
+    record ReadAhead(Semaphore objects, ChunkPool memory) {}
 
     /** Returns how much may be read before it is needed. Default: nothing. */
     default ReadAhead readAhead() {
-        return new ReadAhead(new Semaphore(0), new Semaphore(0));
+        return new ReadAhead(new Semaphore(0), new ChunkPool(ChunkPool.CHUNK_BYTES, 0));
     }
 
     /** Deletes an object, if it exists. */

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.tar.CompressedOutput;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.store.ChunkPool;
 import dev.outrigger.backup.store.ChunkedBytes;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -8,7 +8,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -33,18 +35,17 @@ final class PieceQueue implements Closeable {
     private final DaemonThreadPool threads = DaemonThreadPool.of("pieces", THREADS);
     private final Deque<Fetch> ahead = new ArrayDeque<>();
 
-    // The permits that this queue holds.
-    private int heldObjects;
-    private int heldBytes;
+    /** How many permits for objects this queue holds. */
+    private int permits;
 
     /** The memory of the piece that the reader has now. */
-    private int currentBytes;
+    private List<byte[]> current = new ArrayList<>();
 
     /** @param stored empty if the piece is missing; the receiver closes it before it asks for the next */
     record Opened(Piece piece, Optional<InputStream> stored) {}
 
-    /** @param bytes the memory that is reserved for the piece; 0 if it is only opened */
-    private record Fetch(Piece piece, int bytes, Future<Optional<InputStream>> stored) {}
+    /** @param memory for the piece; empty if it is only opened */
+    private record Fetch(Piece piece, List<byte[]> memory, Future<Optional<InputStream>> stored) {}
 
     /** @param list closed with this queue */
     PieceQueue(PieceStore store, PieceList list, Predicate<Piece> wanted, ObjectStore.ReadAhead limits) {
@@ -56,8 +57,7 @@ final class PieceQueue implements Closeable {
 
     /** Returns the next wanted piece; empty at the end. */
     Optional<Opened> next() throws IOException {
-        release(0, currentBytes);
-        currentBytes = 0;
+        limits.memory().release(current);
         fetchAhead();
         Fetch first = ahead.peek();
         if (first == null) {
@@ -65,8 +65,8 @@ final class PieceQueue implements Closeable {
             return piece.isEmpty() ? Optional.empty() : Optional.of(new Opened(piece.get(), store.read(piece.get())));
         }
         Opened opened = new Opened(first.piece(), await(first));
-        currentBytes = ahead.remove().bytes();
-        release(1, 0);
+        current = ahead.remove().memory();
+        releasePermits(1);
         return Optional.of(opened);
     }
 
@@ -80,43 +80,33 @@ final class PieceQueue implements Closeable {
 
     private void fetchAhead() throws IOException {
         while (ahead.size() < MAX_AHEAD && limits.objects().tryAcquire()) {
-            heldObjects++;
+            permits++;
             Optional<Piece> piece = nextWanted();
             if (piece.isEmpty()) {
-                release(1, 0);
+                releasePermits(1);
                 return;
             }
-            int bytes = reserveMemory(piece.get());
-            FutureTask<Optional<InputStream>> task = new FutureTask<>(() -> fetch(piece.get(), bytes));
-            ahead.add(new Fetch(piece.get(), bytes, task));
+            List<byte[]> memory = new ArrayList<>();
+            FutureTask<Optional<InputStream>> task = new FutureTask<>(() -> fetch(piece.get(), memory));
+            ahead.add(new Fetch(piece.get(), memory, task));
+            // At least one byte more than the piece has, which shows the reader an object that is too long.
+            limits.memory().tryTake(piece.get().bytes() / limits.memory().chunkBytes() + 1, memory);
             threads.execute(task);
         }
     }
 
-    /** Returns the reserved bytes: none, or one more than the piece has, which shows the reader an object that is too long. */
-    private int reserveMemory(Piece piece) {
-        int bytes = (int) Math.min(Integer.MAX_VALUE - 1, piece.bytes()) + 1;
-        if (!limits.bytes().tryAcquire(bytes)) {
-            return 0;
-        }
-        heldBytes += bytes;
-        return bytes;
+    private void releasePermits(int count) {
+        permits -= count;
+        limits.objects().release(count);
     }
 
-    private void release(int objects, int bytes) {
-        heldObjects -= objects;
-        heldBytes -= bytes;
-        limits.objects().release(objects);
-        limits.bytes().release(bytes);
-    }
-
-    private Optional<InputStream> fetch(Piece piece, int bytes) throws IOException {
+    private Optional<InputStream> fetch(Piece piece, List<byte[]> memory) throws IOException {
         Optional<InputStream> stored = store.read(piece);
-        if (stored.isEmpty() || bytes == 0) {
+        if (stored.isEmpty() || memory.isEmpty()) {
             return stored;
         }
         try (InputStream in = stored.get()) {
-            return Optional.of(ChunkedBytes.read(in, bytes).open());
+            return Optional.of(ChunkedBytes.read(in, memory).open());
         }
     }
 
@@ -138,14 +128,18 @@ final class PieceQueue implements Closeable {
             threads.shutdownNow();
             threads.join(() -> {});
             boolean interrupted = Thread.interrupted();
-            ahead.forEach(PieceQueue::discard);
+            for (Fetch fetch : ahead) {
+                discard(fetch);
+                limits.memory().release(fetch.memory());
+            }
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
         } finally {
             ahead.clear();
-            currentBytes = 0;
-            release(heldObjects, heldBytes);
+            releasePermits(permits);
+            limits.memory().release(current);
+            limits.memory().shrinkIfIdle();
         }
     }
 

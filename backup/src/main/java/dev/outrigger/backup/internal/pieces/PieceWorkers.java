@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.pieces;
 
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.store.ChunkedBytes;
+import dev.outrigger.backup.store.ChunkPool;
 import dev.outrigger.concurrent.DaemonThreadPool;
 import java.util.concurrent.Executor;
 
@@ -30,7 +30,7 @@ public final class PieceWorkers implements AutoCloseable {
         int pieceBytes = context.pieces().maxPieceBytes();
         this.hasThreads = context.parallelShards() > 0;
         this.memory = new ChunkPool(
-                Math.min(ChunkedBytes.CHUNK_BYTES, pieceBytes), (long) shards * PIECES_PER_SHARD * pieceBytes);
+                Math.min(ChunkPool.CHUNK_BYTES, pieceBytes), (long) shards * PIECES_PER_SHARD * pieceBytes);
         this.compressors = DaemonThreadPool.of("compress", shards);
         this.requests = DaemonThreadPool.of("pieces", shards * REQUESTS_PER_SHARD);
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.backup.store.ChunkPool;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
@@ -48,7 +49,7 @@ public final class S3Connection implements AutoCloseable {
         this.settings = settings;
         this.buffers = buffers;
         this.readAhead = new ObjectStore.ReadAhead(
-                new Semaphore(settings.maxConnections() / 2), new Semaphore(READ_AHEAD_BYTES));
+                new Semaphore(settings.maxConnections() / 2), new ChunkPool(ChunkPool.CHUNK_BYTES, READ_AHEAD_BYTES));
         Proxies proxies = new Proxies(environment);
         // Neither has a thread or a socket before the first request, so a failure here leaves nothing.
         this.http = new S3HttpClient(settings, proxies);
