@@ -11,10 +11,14 @@ import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 record AwsProfile(ProfileFile files, String name) {
 
     private static final String DEFAULT = "default";
+    private static final String SSO_CLIENT = "software/amazon/awssdk/services/sso/SsoClient.class";
 
     /** Reads the files of this process. */
     static AwsProfile load() throws MalformedAwsSettingsException {
-        String name = ProfileFileSystemSetting.AWS_PROFILE.getStringValue().orElse(DEFAULT);
+        String name = ProfileFileSystemSetting.AWS_PROFILE
+                .getStringValue()
+                .filter(value -> !value.isBlank())
+                .orElse(DEFAULT);
         try {
             return new AwsProfile(ProfileFile.defaultProfileFile(), name);
         } catch (RuntimeException e) {
@@ -49,6 +53,9 @@ record AwsProfile(ProfileFile files, String name) {
             return "a profile that exists in AWS_PROFILE, not '" + name + "'";
         }
         Optional<String> login = singleSignOn().map(profile -> "a current login by aws sso login --profile " + profile);
+        if (login.isPresent() && AwsProfile.class.getClassLoader().getResource(SSO_CLIENT) == null) {
+            return "software.amazon.awssdk:sso and ssooidc on the class path, for the single sign-on of " + this;
+        }
         if (property("role_arn").isPresent()) {
             return login.map(text -> text + ", and ").orElse("") + "a role in " + this
                     + " that its source may assume without MFA; the log has more";

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.log.Log;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
@@ -19,6 +20,8 @@ import software.amazon.awssdk.services.s3.S3Client;
  */
 record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean crossRegion) {
 
+    private static final Log LOG = Log.of("outrigger.backup");
+
     private static final String[] VARIABLES = {
         "aws.endpointUrlS3", "aws.endpointUrl", "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"
     };
@@ -31,6 +34,11 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
             return of(given, named, false);
         }
         S3Settings found = withEndpointOfSdk(given, environment, profile, http);
+        profile.mistake()
+                .ifPresent(mistake -> LOG.warn(
+                        "Requests go to {}, although {}. Check AWS_PROFILE and the file config",
+                        found.endpoint().map(URI::getHost).orElse("Amazon S3"),
+                        mistake));
         boolean amazon = found.endpoint()
                 .map(url -> url.getHost().matches("(?i).*\\.amazonaws\\.com(\\.cn)?"))
                 .orElse(true);
@@ -73,6 +81,7 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
                 .httpClient(http)
                 .region(Region.US_EAST_1)
                 .credentialsProvider(AnonymousCredentialsProvider.create())
+                .overrideConfiguration(override -> override.defaultProfileName(profile.name()))
                 .build()) {
             // Older versions return an empty URL where newer ones fail.
             return client.serviceClientConfiguration()

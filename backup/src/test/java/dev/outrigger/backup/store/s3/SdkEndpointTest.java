@@ -160,6 +160,13 @@ class SdkEndpointTest {
     }
 
     @Test
+    void anEmptyNameMeansTheDefaultProfile() throws Exception {
+        Files.writeString(home.resolve("config"), "[default]\nendpoint_url = http://localhost:4\nregion = garage\n");
+
+        assertRequest("AWS_PROFILE=", "http://localhost:4/backups/a garage");
+    }
+
+    @Test
     void anOwnPathStyleWins() throws Exception {
         settings.pathStyle(false);
         assertRequest("AWS_ENDPOINT_URL=http://localhost:1", "http://backups.localhost:1/a us-east-1");
