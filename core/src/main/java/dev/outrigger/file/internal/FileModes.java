@@ -96,6 +96,11 @@ public final class FileModes {
         return new FileModes(modelMode, group, GROUP_READ);
     }
 
+    /** Returns these modes for a tree that the group must not change while it is written. */
+    public FileModes readOnly() {
+        return new FileModes(modelMode & ~GROUP_WRITE, group, GROUP_READ);
+    }
+
     /** Creates a file below the model, and opens it for writing. Fails if the name is taken. */
     public FileChannel createFile(Path file) throws IOException {
         FileChannel channel = FileChannel.open(file, CREATE, ifSupported(file, ofFile));

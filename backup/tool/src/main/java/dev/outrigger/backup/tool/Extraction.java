@@ -121,7 +121,8 @@ final class Extraction implements PartReceiver, AutoCloseable {
         DurableFile.createDirectories(directory);
         Files.createFile(directory.resolve(MARKER));
         DurableFile.forceDirectory(directory);
-        return new Extraction(directory, parts, file, output, FileModes.inShared(directory));
+        return new Extraction(
+                directory, parts, file, output, FileModes.inShared(directory).readOnly());
     }
 
     @Override

@@ -75,7 +75,7 @@ public final class StoreBackups implements BackupSource, RestoreTarget {
 
     @Override
     public Path stage(RestoreId restore, TableName table, int shard) throws IOException {
-        return staging.stage(restore, table, shard);
+        return staging.stage(restore, table, shard, store.directory().database());
     }
 
     /**

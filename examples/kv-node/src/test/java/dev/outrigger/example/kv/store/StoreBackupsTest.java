@@ -379,7 +379,8 @@ class StoreBackupsTest {
         Files.createFile(place.resolve("file"));
 
         assertThat(place).isEqualTo(directory.resolve("data/restore/r1.a%2Fb%20%C3%A9%2B/shard-3"));
-        assertThat(Files.getPosixFilePermissions(place)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Files.getPosixFilePermissions(place.getParent()))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(backups.stage(restore, odd, 3)).isNotEmptyDirectory();
         Files.createDirectories(directory.resolve("data/restore/not ours/x"));
         assertThat(backups.staged()).isEqualTo(Set.of(new Staging(restore, odd)));
