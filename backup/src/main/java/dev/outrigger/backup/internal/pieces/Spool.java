@@ -98,7 +98,11 @@ final class Spool implements Closeable {
     @Override
     public void close() throws IOException {
         if (file != null) {
-            file.close();
+            try {
+                file.close();
+            } catch (IOException e) {
+                throw FileFailures.at(directory, e);
+            }
         }
     }
 }

@@ -32,6 +32,10 @@ final class DirectoryInputStream extends BlockInputStream {
 
     @Override
     public void close() throws IOException {
-        in.close();
+        try {
+            in.close();
+        } catch (IOException e) {
+            throw DiskErrors.translate(FileFailures.at(file, e), Access.READ, location);
+        }
     }
 }

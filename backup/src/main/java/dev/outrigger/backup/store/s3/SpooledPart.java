@@ -82,7 +82,11 @@ final class SpooledPart extends PartBuffer {
 
     @Override
     public void close() throws IOException {
-        file.close();
+        try {
+            file.close();
+        } catch (IOException e) {
+            throw failure(directory, e);
+        }
     }
 
     /** Reads the content from the beginning. Closing it leaves the file open. */
