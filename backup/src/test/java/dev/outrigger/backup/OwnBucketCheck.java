@@ -16,6 +16,7 @@ import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.backup.store.s3.TemporaryPrefix;
 import dev.outrigger.http.Method;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.StressRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ public class OwnBucketCheck extends ObjectStoreContract {
             throw new IllegalArgumentException("bucket.location: " + parent + " (expected: s3://bucket/prefix)");
         }
         PREFIX.set(TemporaryPrefix.below(bucket, settings(), directory));
-        System.out.println("The tests write below " + PREFIX.get().location());
+        StressRun.print("The tests write below " + PREFIX.get().location());
     }
 
     @AfterAll
@@ -63,7 +64,7 @@ public class OwnBucketCheck extends ObjectStoreContract {
         TemporaryPrefix prefix = PREFIX.getAndSet(null);
         if (prefix != null) {
             prefix.close();
-            System.out.println("Removed " + prefix.location());
+            StressRun.print("Removed " + prefix.location());
         }
     }
 

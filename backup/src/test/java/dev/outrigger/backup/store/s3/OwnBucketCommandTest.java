@@ -135,6 +135,7 @@ class OwnBucketCommandTest {
         try {
             System.getProperties().keySet().removeIf(name -> name.toString().startsWith("bucket."));
             options.forEach(System::setProperty);
+            System.setProperty("http.nonProxyHosts", "127.0.0.1|localhost");
             LauncherFactory.create()
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
