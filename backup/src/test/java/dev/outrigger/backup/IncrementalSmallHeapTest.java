@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two incremental backups and a restore, by a process with a heap of 64 MiB. */
+/** Incremental backups and a restore, by a process with a heap of 64 MiB. */
 @Tag("slow")
 class IncrementalSmallHeapTest {
 
@@ -116,6 +116,18 @@ class IncrementalSmallHeapTest {
                 table = table.grown();
                 assertThat(backUp("second")).isBetween(1L, first / 3);
                 complete("/restore", "second", "");
+                if (location.startsWith(
+                        "s3:")) { // The first backup of the next series, while pieces are fetched ahead.
+                    String verification = "/jobs/"
+                            + send(Method.POST, "/backups/second/verify", "{\"location\":\"" + location + "\"}")
+                                    .string("job_id");
+                    backUp("third");
+                    Awaitility.await()
+                            .atMost(JOB_LIMIT)
+                            .until(() -> send(Method.GET, verification, "")
+                                    .string("state")
+                                    .equals("completed"));
+                }
                 sidecar.close();
             }
         }

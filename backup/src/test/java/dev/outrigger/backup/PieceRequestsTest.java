@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -155,11 +157,17 @@ class PieceRequestsTest {
         start(settings -> settings);
         at.addLargeTable();
         Map<String, Integer> before = at.data();
-        AtomicInteger arrived = new AtomicInteger();
+        Set<String> open = ConcurrentHashMap.newKeySet();
+        AtomicBoolean overlapped = new AtomicBoolean();
         s3.fault = call -> {
             if (!piecesOf(List.of(call), operation).isEmpty()) {
-                arrived.incrementAndGet();
-                await().until(() -> arrived.get() >= 4);
+                open.add(call.key());
+                overlapped.compareAndSet(false, open.size() >= 3);
+                try {
+                    await().untilTrue(overlapped);
+                } finally {
+                    open.remove(call.key());
+                }
             }
             return Optional.empty();
         };
@@ -168,7 +176,30 @@ class PieceRequestsTest {
         at.node.tables.put("large", Map.of("0/data/noise", "other"));
         at.restore("b1", "");
 
+        assertThat(overlapped).isTrue();
         assertThat(at.data()).isEqualTo(before);
+    }
+
+    /** Each large piece takes longer than an eighth of its time limit. */
+    @Test
+    void onASlowLinkOneLargePieceIsSentAtATime() throws Exception {
+        start(settings -> settings.requestTimeout(Duration.ofSeconds(8)));
+        at.addLargeTable();
+        AtomicInteger open = new AtomicInteger();
+        AtomicInteger most = new AtomicInteger();
+        s3.fault = call -> {
+            if (call.body().length > 1 << 20) {
+                most.accumulateAndGet(open.incrementAndGet(), Math::max);
+                await().pollDelay(Duration.ofMillis(1_100)).until(() -> true);
+                open.decrementAndGet();
+            }
+            return Optional.empty();
+        };
+
+        backUp("b1");
+
+        assertThat(largePieces()).hasSize(3);
+        assertThat(most).hasValue(1);
     }
 
     private void start(UnaryOperator<S3Settings.Builder> settings) throws IOException {

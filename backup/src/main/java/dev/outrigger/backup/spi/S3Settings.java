@@ -61,7 +61,7 @@ public final class S3Settings {
         return region;
     }
 
-    /** Whether the bucket is part of the path instead of the host name, before the AWS SDK has looked for an endpoint. */
+    /** Whether the bucket is in the path instead of the host name, before the AWS SDK has looked for an endpoint. */
     public boolean pathStyle() {
         return pathStyle.orElse(endpoint.isPresent());
     }
@@ -172,8 +172,8 @@ public final class S3Settings {
          * Sets the address of an object store other than Amazon S3. This also changes the default of {@link #pathStyle}
          * to true.
          *
-         * <p>Default: the endpoint that the AWS SDK finds in {@code AWS_ENDPOINT_URL_S3}, {@code AWS_ENDPOINT_URL} or the
-         * AWS profile. Otherwise Amazon S3.
+         * <p>Default: the endpoint that the AWS SDK finds in {@code AWS_ENDPOINT_URL_S3}, {@code AWS_ENDPOINT_URL} or
+         * the AWS profile. Otherwise Amazon S3.
          *
          * @param endpoint an {@code http} or {@code https} URL with a host. It may have a port and a path
          * @throws IllegalArgumentException if the URL has another scheme, has no host, or has a user, a query or a
@@ -285,7 +285,7 @@ public final class S3Settings {
          * Sets the largest number of connections to the store. They are opened only when they are needed. Lower it if
          * the store or a proxy limits the connections of a client.
          *
-         * <p>Default: 400, which is enough for six jobs with 64 parallel shards each.
+         * <p>Default: 400. A job uses one for each parallel shard, or about five if the backup is incremental.
          *
          * <p>Each shard that is being read holds a connection until its end, so a job fails if there are fewer
          * connections than {@code BackupsBuilder.parallelShards}.

@@ -3,6 +3,7 @@ package dev.outrigger.backup.store;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -206,6 +207,20 @@ public interface ObjectStore extends AutoCloseable {
     /** Returns how much may be read before it is needed. Default: nothing. */
     default ReadAhead readAhead() {
         return new ReadAhead(new Semaphore(0), new ChunkPool(ChunkPool.CHUNK_BYTES, 0));
+    }
+
+    /**
+     * The limits for a job that sends several pieces at once.
+     *
+     * @param requests how many it may have open
+     * @param timeout after which one of them may fail
+     * @param readAhead the memory of readers, which gives way to the job
+     */
+    record SendLimits(int requests, Duration timeout, ChunkPool readAhead) {}
+
+    /** Returns the limits for sending pieces. The default ones are never reached. */
+    default SendLimits sendLimits() {
+        return new SendLimits(Integer.MAX_VALUE, Duration.ofDays(1), readAhead().memory());
     }
 
     /** Deletes an object, if it exists. */

@@ -95,22 +95,23 @@ public final class ShardBackup {
                 shards.size() > 1 ? context.compression().withWorkers(0) : context.compression(),
                 repository.files().recipients(),
                 new TransferControl(context.throttle(), control::transferred, control::throwIfStopped));
-        PieceWorkers workers = new PieceWorkers(context);
-        List<Callable<Boolean>> work = new ArrayList<>();
-        for (ListedShard shard : shards) {
-            work.add(() -> {
-                Target target = new Target(header(table, shard), shard, names.shard(table, shard.id()), listener);
-                if (bases.isPresent()) {
-                    writePieces(writer, workers, target, names.id(), bases.get());
-                } else {
-                    writeArchive(writer, target);
-                }
-                return true;
-            });
-        }
-        // One thread more than may compress, since one mostly waits for the disk or the store.
-        int compressors = context.parallelShards();
-        try (workers) {
+        // Also for archives: their parts need the memory that readers would use.
+        try (PieceWorkers workers = new PieceWorkers(context, repository.sendLimits())) {
+            List<Callable<Boolean>> work = new ArrayList<>();
+            for (ListedShard shard : shards) {
+                work.add(() -> {
+                    Target target = new Target(header(table, shard), shard, names.shard(table, shard.id()), listener);
+                    if (bases.isPresent()) {
+                        writePieces(writer, workers, target, names.id(), bases.get());
+                    } else {
+                        writeArchive(writer, target);
+                    }
+                    return true;
+                });
+            }
+            // One thread more than may compress, since one mostly waits for the disk or the store.
+            int compressors = context.parallelShards();
+
             new ShardThreads("backup", compressors > 1 ? compressors + 1 : compressors).run(work);
         }
     }

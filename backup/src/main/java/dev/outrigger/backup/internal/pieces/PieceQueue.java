@@ -79,7 +79,7 @@ final class PieceQueue implements Closeable {
     }
 
     private void fetchAhead() throws IOException {
-        while (ahead.size() < MAX_AHEAD && limits.objects().tryAcquire()) {
+        while (wantsMore() && limits.objects().tryAcquire()) {
             permits++;
             Optional<Piece> piece = nextWanted();
             if (piece.isEmpty()) {
@@ -93,6 +93,12 @@ final class PieceQueue implements Closeable {
             limits.memory().tryTake(piece.get().bytes() / limits.memory().chunkBytes() + 1, memory);
             threads.execute(task);
         }
+    }
+
+    /** A response that is only opened waits unread, and a store drops it after a while. So these stay few. */
+    private boolean wantsMore() {
+        return ahead.size() < THREADS
+                || (ahead.size() < MAX_AHEAD && !ahead.getLast().memory().isEmpty());
     }
 
     private void releasePermits(int count) {

@@ -45,7 +45,7 @@ final class PieceUploads {
 
     @FunctionalInterface
     private interface Step {
-        void run(Upload upload) throws IOException;
+        void run(Upload upload) throws IOException, InterruptedException;
     }
 
     /** One piece. Each of its steps either starts the next one or ends it. */
@@ -114,8 +114,21 @@ final class PieceUploads {
         PieceName name = first.withNumber(names.getAndIncrement());
         start(upload, workers.compressors(), raw -> {
             ArchiveSummary summary = raw.buffer.compress(compression, recipients);
-            start(raw, workers.requests(), compressed -> end(compressed, put(name, compressed.buffer, summary, id)));
+            Step put = compressed -> end(compressed, put(name, compressed.buffer, summary, id));
+            start(raw, workers.requests(), compressed -> runInWindow(compressed, put));
         });
+    }
+
+    /** A failure is recorded before the window opens, so that the pieces that wait for it are not sent. */
+    private void runInWindow(Upload upload, Step put) throws InterruptedException {
+        int bytes = upload.buffer.length();
+        workers.window().acquire(bytes);
+        long began = System.nanoTime();
+        try {
+            run(upload, put);
+        } finally {
+            workers.window().release(bytes, System.nanoTime() - began);
+        }
     }
 
     private Piece put(PieceName name, PieceBuffer buffer, ArchiveSummary summary, Sha256 id) throws IOException {

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.pieces;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.store.ChunkPool;
+import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.concurrent.DaemonThreadPool;
 import java.util.concurrent.Executor;
 
@@ -18,25 +19,31 @@ public final class PieceWorkers implements AutoCloseable {
 
     private final boolean hasThreads;
     private final ChunkPool memory;
+    private final SendWindow window;
 
     /** Not those that wait for the store: the C library keeps the memory of a compressor for each thread that has had one. */
     private final DaemonThreadPool compressors;
 
     private final DaemonThreadPool requests;
 
-    /** Takes no thread and no memory yet. */
-    public PieceWorkers(BackupContext context) {
+    /** Takes no thread and no memory yet, but keeps the readers of the store from taking more. */
+    public PieceWorkers(BackupContext context, ObjectStore.SendLimits limits) {
         int shards = Math.max(1, context.parallelShards());
         int pieceBytes = context.pieces().maxPieceBytes();
         this.hasThreads = context.parallelShards() > 0;
-        this.memory = new ChunkPool(
-                Math.min(ChunkPool.CHUNK_BYTES, pieceBytes), (long) shards * PIECES_PER_SHARD * pieceBytes);
+        this.memory = limits.readAhead()
+                .lend(Math.min(ChunkPool.CHUNK_BYTES, pieceBytes), (long) shards * PIECES_PER_SHARD * pieceBytes);
         this.compressors = DaemonThreadPool.of("compress", shards);
-        this.requests = DaemonThreadPool.of("pieces", shards * REQUESTS_PER_SHARD);
+        this.requests = DaemonThreadPool.of("pieces", Math.min(limits.requests(), shards * REQUESTS_PER_SHARD));
+        this.window = new SendWindow(limits.timeout());
     }
 
     PieceBuffer newBuffer() {
         return new PieceBuffer(memory);
+    }
+
+    SendWindow window() {
+        return window;
     }
 
     Executor compressors() {
@@ -52,5 +59,6 @@ public final class PieceWorkers implements AutoCloseable {
     public void close() {
         compressors.join(() -> {});
         requests.join(() -> {});
+        memory.close();
     }
 }

@@ -164,6 +164,11 @@ public final class BackupRepository implements AutoCloseable {
         return new FileRemoval(store, signer, control);
     }
 
+    /** See {@link ObjectStore#sendLimits}. */
+    public ObjectStore.SendLimits sendLimits() {
+        return store.sendLimits();
+    }
+
     /** Begins to write the archive of a shard, as {@link ObjectStore#create} does. */
     public ObjectSink createArchive(ObjectName name, long maxBytes) throws IOException {
         return store.create(name, maxBytes);

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
+import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
@@ -239,6 +240,15 @@ public final class S3Store implements ObjectStore {
     @Override
     public ReadAhead readAhead() {
         return bucket.connection().readAhead();
+    }
+
+    @Override
+    public SendLimits sendLimits() {
+        S3Settings settings = bucket.connection().settings();
+        return new SendLimits(
+                settings.maxConnections(),
+                settings.requestTimeout(),
+                readAhead().memory());
     }
 
     @Override

@@ -43,7 +43,7 @@ record GeneratedShard(BackupContext context, ObjectStore location, int pieces, A
     ManifestShard write(String backup, Optional<ManifestShard> base, JobControl control) throws Exception {
         SeriesFile.Member member = new SeriesFile.Member(SERIES, new BackupId(backup));
         long tarBytes = (long) pieces * PIECE_BYTES;
-        try (PieceWorkers workers = new PieceWorkers(context);
+        try (PieceWorkers workers = new PieceWorkers(context, location.sendLimits());
                 PieceWriter writer = new PieceWriter(context, store(), workers, member, Recipients.NONE, control)) {
             ArchiveSummary summary = writer.write(base, tarBytes, tar -> {
                 SplittableRandom random = new SplittableRandom(1);
