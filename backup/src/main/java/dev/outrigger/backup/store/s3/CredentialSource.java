@@ -56,7 +56,8 @@ record CredentialSource(AwsCredentialsProvider provider, String expected, boolea
                         e);
             }
         }
-        DefaultCredentialsProvider chain = DefaultCredentialsProvider.builder().build();
+        DefaultCredentialsProvider chain =
+                DefaultCredentialsProvider.builder().profileName(profile.name()).build();
         return new CredentialSource(chain, profile.expectedCredentials(), false, chain::close);
     }
 

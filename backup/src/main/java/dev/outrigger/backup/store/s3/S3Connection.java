@@ -67,8 +67,8 @@ public final class S3Connection implements AutoCloseable {
                 profile,
                 http,
                 endpoint.region(),
-                configuration(failedHost).build());
-        this.client = newClient(endpoint, failedHost);
+                configuration(profile, failedHost).build());
+        this.client = newClient(endpoint, profile, failedHost);
     }
 
     /**
@@ -90,8 +90,9 @@ public final class S3Connection implements AutoCloseable {
         }
     }
 
-    private ClientOverrideConfiguration.Builder configuration(FailedHost failedHost) {
+    private ClientOverrideConfiguration.Builder configuration(AwsProfile profile, FailedHost failedHost) {
         return ClientOverrideConfiguration.builder()
+                .defaultProfileName(profile.name())
                 .scheduledExecutorService(timer)
                 .addExecutionInterceptor(failedHost)
                 .apiCallAttemptTimeout(settings.requestTimeout())
@@ -105,7 +106,7 @@ public final class S3Connection implements AutoCloseable {
                         .build());
     }
 
-    private S3Client newClient(S3Endpoint endpoint, FailedHost failedHost) {
+    private S3Client newClient(S3Endpoint endpoint, AwsProfile profile, FailedHost failedHost) {
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(http)
                 .region(endpoint.region())
@@ -118,7 +119,7 @@ public final class S3Connection implements AutoCloseable {
                 .disableMultiRegionAccessPoints(true)
                 .disableS3ExpressSessionAuth(true)
                 .crossRegionAccessEnabled(endpoint.crossRegion())
-                .overrideConfiguration(configuration(failedHost)
+                .overrideConfiguration(configuration(profile, failedHost)
                         .addExecutionInterceptor(new AttemptCount())
                         .addExecutionInterceptor(new EncryptionHeaders(settings))
                         .build());

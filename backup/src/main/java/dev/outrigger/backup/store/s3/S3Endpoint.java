@@ -43,7 +43,7 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
                 .map(url -> url.getHost().matches("(?i).*\\.amazonaws\\.com(\\.cn)?"))
                 .orElse(true);
         Optional<Region> region = named.or(() -> profile.property("region").map(Region::of))
-                .or(() -> amazon ? regionOfMachine() : Optional.empty());
+                .or(() -> amazon ? regionOfMachine(profile) : Optional.empty());
         return of(found, region, amazon);
     }
 
@@ -112,9 +112,12 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
                 || String.valueOf(e.getMessage()).contains("URI scheme");
     }
 
-    private static Optional<Region> regionOfMachine() {
+    private static Optional<Region> regionOfMachine(AwsProfile profile) {
         try {
-            return Optional.of(DefaultAwsRegionProviderChain.builder().build().getRegion());
+            return Optional.of(DefaultAwsRegionProviderChain.builder()
+                    .profileName(profile.name())
+                    .build()
+                    .getRegion());
         } catch (SdkClientException e) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -164,6 +165,18 @@ class SdkEndpointTest {
         Files.writeString(home.resolve("config"), "[default]\nendpoint_url = http://localhost:4\nregion = garage\n");
 
         assertRequest("AWS_PROFILE=", "http://localhost:4/backups/a garage");
+    }
+
+    @Test
+    void anEmptyNameTakesTheKeysOfTheDefaultProfile() throws Exception {
+        Files.writeString(home.resolve("config"), "[default]\naws_access_key_id = id\naws_secret_access_key = key\n");
+        try (FakeS3 s3 = new FakeS3()) {
+            s3.answer(".*", new Answer(200, Map.of(), "<ListBucketResult/>".getBytes(UTF_8)));
+
+            list(S3Settings.builder(), "AWS_PROFILE= AWS_ENDPOINT_URL=" + s3.endpoint());
+
+            assertThat(s3.calls).hasSize(1);
+        }
     }
 
     @Test
