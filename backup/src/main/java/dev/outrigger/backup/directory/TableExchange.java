@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.file.internal.FileModes;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
@@ -72,8 +73,12 @@ final class TableExchange {
     /** Tells whether the table in place is the restored one. */
     boolean isInPlace() throws IOException {
         Path origin = table.resolve(ORIGIN);
-        return Files.isRegularFile(origin, NOFOLLOW_LINKS)
-                && Files.readString(origin, UTF_8).equals(restore.value());
+        try {
+            return Files.isRegularFile(origin, NOFOLLOW_LINKS)
+                    && Files.readString(origin, UTF_8).equals(restore.value());
+        } catch (IOException e) {
+            throw FileFailures.at(origin, e);
+        }
     }
 
     /** Tells whether this restore has replaced the table, even if the new table was replaced or dropped since. */

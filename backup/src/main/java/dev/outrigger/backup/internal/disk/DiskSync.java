@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.READ;
 
 import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.file.internal.FileFailures;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -140,8 +141,11 @@ public final class DiskSync implements AutoCloseable {
     }
 
     private void force(String name) throws IOException {
-        try (FileChannel channel = FileChannel.open(root.resolve(name), Set.of(READ, NOFOLLOW_LINKS))) {
+        Path file = root.resolve(name);
+        try (FileChannel channel = FileChannel.open(file, Set.of(READ, NOFOLLOW_LINKS))) {
             channel.force(true);
+        } catch (IOException e) {
+            throw FileFailures.at(file, e);
         }
     }
 
