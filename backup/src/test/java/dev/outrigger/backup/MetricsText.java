@@ -6,7 +6,7 @@ import dev.outrigger.metrics.internal.Exposition;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsSnapshot;
-import dev.outrigger.metrics.internal.NameFilter;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.outrigger.metrics;
 
-import dev.outrigger.metrics.internal.CanonicalFloat;
+import dev.outrigger.metrics.internal.model.FixedLabels;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -12,14 +12,13 @@ import java.util.Arrays;
 public final class BucketBounds {
 
     private final double[] bounds;
-    private final byte[][] labels;
+    private final FixedLabels[] labels;
 
     private BucketBounds(double[] bounds) {
         this.bounds = bounds;
-        this.labels = new byte[bounds.length + 1][];
+        this.labels = new FixedLabels[bounds.length + 1];
         for (int i = 0; i <= bounds.length; i++) {
-            String bound = i < bounds.length ? CanonicalFloat.of(bounds[i]) : "+Inf";
-            labels[i] = ("le=\"" + bound + "\"} ").getBytes(StandardCharsets.US_ASCII);
+            labels[i] = FixedLabels.ofNumber("le", i < bounds.length ? bounds[i] : Double.POSITIVE_INFINITY);
         }
     }
 
@@ -44,9 +43,9 @@ public final class BucketBounds {
         return labels.length;
     }
 
-    /** Returns the upper bound of a bucket. */
-    double upperBound(int bucket) {
-        return bucket < bounds.length ? bounds[bucket] : Double.POSITIVE_INFINITY;
+    /** Returns the label {@code le} of a bucket. */
+    FixedLabels labelOf(int bucket) {
+        return labels[bucket];
     }
 
     /** Returns the index of the bucket that counts an observation, from 0. */
@@ -65,10 +64,9 @@ public final class BucketBounds {
     }
 
     /**
-     * Returns the encoded end of a bucket's line before its value: the label {@code le}, the brace and a space. For exposition writers;
-     * the array is shared and must not be changed.
+     * Returns the encoded end of a bucket's line before its value: the label {@code le}, the brace and a space. For exposition writers.
      */
     public byte[] label(int bucket) {
-        return labels[bucket];
+        return ("le=\"" + labels[bucket].value(0) + "\"} ").getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -2,7 +2,7 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.JmxCalls;
+import dev.outrigger.metrics.internal.jmx.JmxCalls;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,13 +1,7 @@
 package dev.outrigger.metrics;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.outrigger.metrics.internal.Utf8Buffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.HashSet;
+import dev.outrigger.metrics.internal.model.FixedLabels;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The labels of one series, encoded for both exposition formats.
@@ -16,14 +10,12 @@ import java.util.Set;
  */
 public final class Labels {
 
-    private static final Labels NONE = new Labels(List.of(), new byte[0]);
+    private static final Labels NONE = new Labels(FixedLabels.NONE);
 
-    private final List<String> names;
-    private final byte[] encoded;
+    final FixedLabels fixed;
 
-    private Labels(List<String> names, byte[] encoded) {
-        this.names = names;
-        this.encoded = encoded;
+    private Labels(FixedLabels fixed) {
+        this.fixed = fixed;
     }
 
     /** Returns an empty list of labels. */
@@ -54,51 +46,39 @@ public final class Labels {
      * @throws IllegalArgumentException if a name is invalid or duplicate, or the sizes differ
      */
     public static Labels of(List<String> names, List<String> values) {
-        if (names.size() != values.size()) {
-            throw new IllegalArgumentException("label values: " + values.size() + " (expected: " + names.size() + ")");
-        }
-        Set<String> seen = new HashSet<>();
-        Utf8Buffer out = new Utf8Buffer(64);
-        for (int i = 0; i < names.size(); i++) {
-            String name = requireNonNull(names.get(i), "name");
-            if (!seen.add(name)) {
-                throw new IllegalArgumentException("label name: '" + name + "' (expected: each name once)");
-            }
-            out.label(name, requireNonNull(values.get(i), "value"), i == 0);
-        }
-        return names.isEmpty() ? NONE : new Labels(List.copyOf(names), out.toByteArray());
+        return names.isEmpty() && values.isEmpty() ? NONE : new Labels(FixedLabels.of(names, values));
     }
 
     /** Returns whether there are no labels. */
     public boolean isEmpty() {
-        return names.isEmpty();
+        return fixed.size() == 0;
     }
 
     /** Returns whether a label has this name. */
     public boolean has(String name) {
-        return !names.isEmpty() && names.contains(name);
+        return fixed.has(name);
     }
 
     /**
      * Returns {@code a="1",b="2"} in UTF-8, without braces. For exposition writers; the array is shared and must not be changed.
      */
     public byte[] encoded() {
-        return encoded;
+        return fixed.text();
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Labels labels && Arrays.equals(encoded, labels.encoded);
+        return other instanceof Labels labels && fixed.equals(labels.fixed);
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(encoded);
+        return fixed.hashCode();
     }
 
     /** Returns the labels in braces, as in an exposition. */
     @Override
     public String toString() {
-        return "{" + new String(encoded, StandardCharsets.UTF_8) + "}";
+        return fixed.toString();
     }
 }

@@ -1,7 +1,5 @@
 package dev.outrigger.metrics;
 
-import dev.outrigger.metrics.internal.FamilyName;
-import dev.outrigger.metrics.internal.HostFamily;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
@@ -41,7 +39,7 @@ public interface MetricFamily {
      * @throws IllegalArgumentException if the name is invalid
      */
     static MetricFamily of(MetricType type, String name, String help, Supplier<? extends SampleCursor> samples) {
-        return new HostFamily(FamilyName.of(name, type), type, help, "", samples, samples.getClass());
+        return HostFamily.of(type, name, help, samples, samples.getClass());
     }
 
     /**

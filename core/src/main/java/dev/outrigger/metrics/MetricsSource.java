@@ -2,9 +2,8 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.FamilyCalls;
-import dev.outrigger.metrics.internal.NamedSource;
-import dev.outrigger.metrics.internal.SourceCalls;
+import dev.outrigger.metrics.internal.collect.NamedSource;
+import dev.outrigger.metrics.internal.collect.SourceCalls;
 import java.util.List;
 
 /**

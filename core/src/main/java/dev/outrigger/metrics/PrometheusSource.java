@@ -2,7 +2,9 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.RegistryCalls;
+import dev.outrigger.metrics.internal.clientjava.ListingRegistry;
+import dev.outrigger.metrics.internal.clientjava.PrometheusFamilies;
+import dev.outrigger.metrics.internal.collect.RegistryCalls;
 import io.prometheus.metrics.config.PrometheusProperties;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;

@@ -2,14 +2,10 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.RegistryCalls;
-import io.prometheus.client.Collector.MetricFamilySamples;
+import dev.outrigger.metrics.internal.collect.RegistryCalls;
+import dev.outrigger.metrics.internal.simpleclient.SimpleclientFamilies;
 import io.prometheus.client.CollectorRegistry;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.Enumeration;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * The metrics of a registry of Prometheus' simpleclient (0.16), which is collected once for each scrape.
@@ -26,16 +22,10 @@ import java.util.function.Predicate;
  */
 public final class SimpleclientSource implements MetricsSource {
 
-    /** In one method, since each scrape compares thousands of names. */
-    private static final Comparator<MetricFamilySamples> BY_NAME_AND_TYPE = (one, other) -> {
-        int order = one.name.compareTo(other.name);
-        return order != 0 ? order : one.type.compareTo(other.type);
-    };
-
     final RegistryCalls calls;
 
     private SimpleclientSource(CollectorRegistry registry) {
-        this.calls = new RegistryCalls(new Registry(registry), List.of(SampleSuffix.values()));
+        this.calls = new RegistryCalls(new SimpleclientFamilies(registry), List.of(SampleSuffix.values()));
     }
 
     /** Returns a source for a registry, such as {@code CollectorRegistry.defaultRegistry}. */
@@ -51,24 +41,5 @@ public final class SimpleclientSource implements MetricsSource {
     @Override
     public List<MetricFamily> collect() {
         return calls.collectHere();
-    }
-
-    private record Registry(CollectorRegistry registry) implements RegistryCalls.Registry {
-
-        @Override
-        public List<MetricFamily> collect() {
-            return families(registry.metricFamilySamples());
-        }
-
-        @Override
-        public List<MetricFamily> collect(Predicate<String> names) {
-            return families(registry.filteredMetricFamilySamples(names::test));
-        }
-    }
-
-    private static List<MetricFamily> families(Enumeration<MetricFamilySamples> collected) {
-        List<MetricFamilySamples> sorted = Collections.list(collected);
-        sorted.sort(BY_NAME_AND_TYPE);
-        return sorted.stream().<MetricFamily>map(SimpleclientFamily::new).toList();
     }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.FailedFamily;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsRenderer;
+import dev.outrigger.metrics.internal.model.FailedFamily;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.FailedFamily;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsRenderer;
 import dev.outrigger.metrics.internal.PrometheusTools;
+import dev.outrigger.metrics.internal.model.FailedFamily;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsRenderer;
-import dev.outrigger.metrics.internal.NameFilter;
 import dev.outrigger.metrics.internal.PrometheusTools;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import io.prometheus.client.Collector;
 import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import io.prometheus.client.CollectorRegistry;
@@ -146,7 +146,7 @@ class SimpleclientSourceTest {
                 .contains("source=\"simpleclient\"} 0\n", "odd_bucket{le=\"1\"} 1");
     }
 
-    /** The first part of the family is sent by then, so its type cannot be changed any more. */
+    /** Thousands of valid samples come before it, and keep their type. */
     @Test
     void aHistogramThatIsInvalidOnlyNearItsEndLosesThatSeries() throws Exception {
         List<Sample> samples = new ArrayList<>();

@@ -1,8 +1,13 @@
 package dev.outrigger.metrics.internal;
 
-import dev.outrigger.metrics.MetricFamily;
-import java.io.IOException;
-import java.util.List;
+import dev.outrigger.metrics.MetricType;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FixedLabels;
+import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.metrics.internal.model.RecordedSamples;
+import dev.outrigger.metrics.internal.repair.ProtobufRepair;
+import dev.outrigger.metrics.internal.write.ProtobufWriter;
 
 /**
  * The formats in which Prometheus reads metrics.
@@ -45,18 +50,21 @@ public enum ExpositionFormat {
      * @throws LinkageError if a class or method is missing
      * @throws UnsupportedOperationException if client_java does not find its implementation
      */
-    public static void tryProtobuf(boolean utf8Names) throws IOException {
-        CollectedFamily family = CollectedFamily.of("", MetricFamily.gauge("up", "", () -> 1));
-        List<Line> lines = Line.allOf(family, error -> {});
-        new ProtobufFamily(family, new Utf8Names(), utf8Names).write(lines, new Utf8Buffer(0));
+    public static void tryProtobuf(boolean utf8Names) {
+        RecordedSamples samples = new RecordedSamples(MetricType.GAUGE, 1);
+        samples.add(FixedLabels.NONE, 1);
+        Family family = new Family(Metadata.of("up", MetricType.GAUGE, "", ""), samples, false);
+        ProtobufWriter.of(
+                ProtobufRepair.repair(family, NameFilter.everything(), utf8Names, error -> {})
+                        .get(0),
+                utf8Names);
     }
 
     boolean hasUtf8Names() {
         return this == TEXT_UTF8 || this == OPENMETRICS_UTF8 || this == PROTOBUF_UTF8;
     }
 
-    /** Returns the writer for text. The protobuf formats write nothing with it. */
-    ExpositionWriter writer(Utf8Buffer out) {
-        return this == OPENMETRICS_1_0_0 || this == OPENMETRICS_UTF8 ? new OpenMetricsWriter(out) : new TextWriter(out);
+    boolean isOpenMetrics() {
+        return this == OPENMETRICS_1_0_0 || this == OPENMETRICS_UTF8;
     }
 }

@@ -1,13 +1,23 @@
 package dev.outrigger.metrics.internal;
 
-import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
-import dev.outrigger.metrics.SampleSuffix;
+import dev.outrigger.metrics.internal.MetricsSnapshot.SourceFamily;
 import dev.outrigger.metrics.internal.ScrapeErrors.Failure;
 import dev.outrigger.metrics.internal.ScrapeErrors.Stage;
-import dev.outrigger.metrics.internal.SourceRun.Outcome;
+import dev.outrigger.metrics.internal.collect.CollectionRun;
+import dev.outrigger.metrics.internal.collect.CollectionRun.Outcome;
+import dev.outrigger.metrics.internal.collect.HostCall;
+import dev.outrigger.metrics.internal.collect.NamedSource;
+import dev.outrigger.metrics.internal.collect.SourceCalls;
+import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.metrics.internal.repair.FamilyMerger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +38,7 @@ public final class MetricsCollector {
     private final List<String> sourceNames = new ArrayList<>();
     private final List<SourceCalls<?>> calls = new ArrayList<>();
     private final ScrapeErrors errors;
-    private final MetricFamily errorFamily;
+    private final Family errorFamily;
 
     private MetricsCollector(String prefix, List<? extends MetricsSource> sources) {
         Map<String, Integer> used = new HashMap<>();
@@ -79,51 +89,44 @@ public final class MetricsCollector {
 
     private final class SnapshotBuilder {
 
-        private final List<CollectedFamily> families = new ArrayList<>();
+        private final List<SourceFamily> families = new ArrayList<>();
         private final Set<String> names = new HashSet<>();
         private final Set<Failure> lost = new HashSet<>();
 
         void addAll(String source, Outcome outcome) {
-            try {
-                FamilyMerger.merge(outcome.families()).forEach(family -> add(source, family));
-            } catch (RuntimeException e) {
-                add(source, new FailedFamily("", e));
+            List<Family> collected = new ArrayList<>(outcome.families().size());
+            for (Collected each : outcome.families()) {
+                if (each instanceof Family family) {
+                    collected.add(family);
+                } else {
+                    lose(source, (FailedFamily) each);
+                }
+            }
+            for (Family family : FamilyMerger.merge(collected, failed -> lose(source, failed))) {
+                add(source, family);
             }
             if (!outcome.filtered()) {
                 errors.recordCollection(source, lost);
             }
         }
 
-        private void add(String source, MetricFamily family) {
-            if (family instanceof FailedFamily failed) {
-                Failure failure =
-                        new Failure(failed.name().isEmpty() ? Stage.COLLECT : Stage.FAMILY, source, failed.name());
-                lost.add(failure);
-                errors.recordFailure(failure, failed.cause());
-                return;
-            }
-            try {
-                CollectedFamily checked = CollectedFamily.of(source, family);
-                reserve(checked);
-                families.add(checked);
-            } catch (RuntimeException e) {
-                add(source, FailedFamily.unnamed(e));
+        private void add(String source, Family family) {
+            Metadata metadata = family.metadata();
+            if (Collections.disjoint(names, metadata.usedNames())) {
+                names.addAll(metadata.usedNames());
+                families.add(new SourceFamily(source, family));
+            } else {
+                String name = metadata.base() + Metadata.suffixOf(family.type()).text();
+                String message = "metric name: '" + name + "' (expected: not used before)";
+                lose(source, FailedFamily.unnamed(new IllegalArgumentException(message)));
             }
         }
 
-        /** Reserves all names that the family has in the text format, or throws. */
-        private void reserve(CollectedFamily family) {
-            FamilyName name = family.name();
-            String header = name.withSuffix(FamilyName.suffixOf(family.type()));
-            boolean free = !names.contains(header);
-            for (SampleSuffix suffix : family.type().suffixes()) {
-                free &= !names.contains(name.withSuffix(suffix));
-            }
-            if (!free) {
-                throw new IllegalArgumentException("metric name: '" + header + "' (expected: not used before)");
-            }
-            names.add(header);
-            family.type().suffixes().forEach(suffix -> names.add(name.withSuffix(suffix)));
+        private void lose(String source, FailedFamily failed) {
+            Failure failure =
+                    new Failure(failed.name().isEmpty() ? Stage.COLLECT : Stage.FAMILY, source, failed.name());
+            lost.add(failure);
+            errors.recordFailure(failure, failed.cause());
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.outrigger.metrics.internal;
 
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.util.List;
 import java.util.Set;
 
@@ -10,12 +12,15 @@ import java.util.Set;
  */
 public final class MetricsSnapshot {
 
-    private final List<CollectedFamily> families;
+    private final List<SourceFamily> families;
     private final Set<String> names;
     private final ScrapeErrors errors;
 
+    /** A family, and the name of the source under which its errors are counted. */
+    record SourceFamily(String source, Family family) {}
+
     /** @param names the names of all families and their samples; not changed any more */
-    MetricsSnapshot(List<CollectedFamily> families, Set<String> names, ScrapeErrors errors) {
+    MetricsSnapshot(List<SourceFamily> families, Set<String> names, ScrapeErrors errors) {
         this.families = List.copyOf(families);
         this.names = names;
         this.errors = errors;

@@ -2,16 +2,19 @@ package dev.outrigger.metrics.internal;
 
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
-import dev.outrigger.metrics.Labels;
-import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
-import java.util.ArrayList;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FixedLabels;
+import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.RecordedSamples;
+import dev.outrigger.metrics.internal.model.Samples;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the errors of sources. Logs an error when it starts and when it ends, not at every scrape.
@@ -40,16 +43,25 @@ final class ScrapeErrors {
         }
     }
 
-    /** Returns the family with the number of errors of each source. */
-    MetricFamily family(String name) {
-        List<SourceErrors> all = new ArrayList<>(sources.values());
-        return MetricFamily.ofEach(
-                MetricType.COUNTER,
-                name,
-                "Failures of a metrics source: collections, families or samples that were lost.",
-                () -> all,
-                errors -> errors.labels,
-                errors -> errors.count.sum());
+    /** Returns the family with the number of errors of each source. Each reader gets the current numbers. */
+    Family family(String name) {
+        String help = "Failures of a metrics source: collections, families or samples that were lost.";
+        Samples counts = (suffixes, losses) -> {
+            RecordedSamples now = new RecordedSamples(MetricType.COUNTER, sources.size());
+            sources.values().forEach(errors -> now.add(errors.labels, errors.count.doubleValue()));
+            return now.read(suffixes, losses);
+        };
+        return new Family(Metadata.of(name, MetricType.COUNTER, help, ""), counts, false);
+    }
+
+    /** Records how the writing of a family has ended. */
+    void recordWriting(String source, String family, @Nullable Throwable loss) {
+        Failure failure = new Failure(Stage.RENDER, source, family);
+        if (loss == null) {
+            recordSuccess(failure);
+        } else {
+            recordFailure(failure, loss);
+        }
     }
 
     /** Counts an error, and logs it if it is new. */
@@ -65,7 +77,7 @@ final class ScrapeErrors {
     }
 
     /** Records a success, and logs it if there was an error before. */
-    void recordSuccess(Failure failure) {
+    private void recordSuccess(Failure failure) {
         SourceErrors errors = sources.get(failure.source());
         if (errors != null && errors.recover(failure)) {
             LogEntry.info(LOG)
@@ -119,7 +131,7 @@ final class ScrapeErrors {
     /** The errors of one source. */
     private static final class SourceErrors {
 
-        final Labels labels;
+        final FixedLabels labels;
         final LongAdder count = new LongAdder();
 
         /** The errors that were logged, each with the last collection that had it. */
@@ -131,7 +143,7 @@ final class ScrapeErrors {
         private int logEventsLeft = LOG_BURST;
 
         SourceErrors(String source) {
-            this.labels = Labels.of("source", source);
+            this.labels = FixedLabels.of(List.of("source"), List.of(source));
         }
 
         /** Returns whether the error is to be logged. If there are too many now, it is logged in a later scrape. */

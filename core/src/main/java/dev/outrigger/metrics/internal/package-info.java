@@ -1,4 +1,7 @@
-/** The exposition: collects the families of all sources and writes them in the text format 0.0.4 or in OpenMetrics 1.0.0. */
+/**
+ * Leads a scrape through its stages, which are the packages {@code collect}, {@code repair} and {@code write}. Also
+ * has the metrics of requests and storage.
+ */
 @NullMarked
 package dev.outrigger.metrics.internal;
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.json.JsonSchema;
-import dev.outrigger.metrics.internal.Digits;
+import dev.outrigger.metrics.internal.encoding.Digits;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;

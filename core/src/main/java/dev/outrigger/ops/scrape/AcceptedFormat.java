@@ -6,7 +6,6 @@ import dev.outrigger.http.internal.QualityValue;
 import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.ops.UnsupportedLibraryException;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +34,7 @@ record AcceptedFormat(String accept, String acceptEncoding, ExpositionFormat for
             if (features.contains(MetricsFeature.PROTOBUF)) {
                 ExpositionFormat.tryProtobuf(utf8);
             }
-        } catch (IOException | RuntimeException | LinkageError e) {
+        } catch (RuntimeException | LinkageError e) {
             throw new UnsupportedLibraryException(
                     "the metrics feature protobuf needs io.prometheus:prometheus-metrics-exposition-formats "
                             + (utf8 ? "1.4 (with utf8-names)" : "1.3.10")

@@ -9,7 +9,7 @@ import dev.outrigger.http.internal.EmptyBody;
 import dev.outrigger.metrics.internal.Exposition;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsSnapshot;
-import dev.outrigger.metrics.internal.NameFilter;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

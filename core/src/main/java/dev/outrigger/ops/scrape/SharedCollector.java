@@ -1,9 +1,9 @@
 package dev.outrigger.ops.scrape;
 
-import dev.outrigger.metrics.internal.CollectionRun;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsSnapshot;
-import dev.outrigger.metrics.internal.NameFilter;
+import dev.outrigger.metrics.internal.collect.CollectionRun;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.EventLoopScheduler.Timer;
 import dev.outrigger.ops.LaneExecutor;

@@ -7,6 +7,7 @@ import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.IntStream;

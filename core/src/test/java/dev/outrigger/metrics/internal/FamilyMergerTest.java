@@ -72,7 +72,8 @@ class FamilyMergerTest {
     }
 
     private static MetricFamily counter(String name, Labels labels, double value) {
-        return HostFamily.ofOne(MetricType.COUNTER, name, "Sent.", labels, () -> value);
+        return MetricFamily.ofEach(
+                MetricType.COUNTER, name, "Sent.", () -> List.of(labels), each -> each, each -> value);
     }
 
     private static MetricFamily histogram(double bound) {

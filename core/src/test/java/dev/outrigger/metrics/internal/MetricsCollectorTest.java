@@ -13,6 +13,7 @@ import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.SampleCursor;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.SampleWriter;
+import dev.outrigger.metrics.internal.model.FailedFamily;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

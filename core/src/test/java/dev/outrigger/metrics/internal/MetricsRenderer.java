@@ -2,6 +2,7 @@ package dev.outrigger.metrics.internal;
 
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

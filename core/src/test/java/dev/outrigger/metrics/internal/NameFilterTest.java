@@ -3,6 +3,7 @@ package dev.outrigger.metrics.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

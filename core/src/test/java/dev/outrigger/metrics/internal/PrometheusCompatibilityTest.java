@@ -6,6 +6,7 @@ import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

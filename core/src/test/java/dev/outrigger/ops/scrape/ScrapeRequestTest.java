@@ -3,7 +3,7 @@ package dev.outrigger.ops.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.NameFilter;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.outrigger.metrics.internal.Exposition;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.NameFilter;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -126,7 +126,8 @@ class ArchitectureTest {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
                 return type.getPackageName().startsWith(ROOT)
-                        ? SliceIdentifier.of(type.getPackageName().replaceFirst("\\.internal$", ""))
+                        ? SliceIdentifier.of(type.getPackageName()
+                                .replaceFirst("\\.internal$|(?<=outrigger\\.metrics)\\.internal\\..*", ""))
                         : SliceIdentifier.ignore();
             }
 
@@ -140,6 +141,40 @@ class ArchitectureTest {
                 .beFreeOfCycles()
                 .ignoreDependency(resideInAPackage(NETTY), belongToAnyOf(SidecarStartException.class))
                 .ignoreDependency(annotatedWith(Deprecated.class), alwaysTrue()));
+    }
+
+    /** These packages are the hidden half of {@code metrics} together, so the rule above does not look between them. */
+    @Test
+    void metricsTakeOneWayFromTheSourceToTheWriter() {
+        String internal = "dev.outrigger.metrics.internal";
+        holds(layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .layer("encoding")
+                .definedBy(internal + ".encoding")
+                .layer("model")
+                .definedBy(internal + ".model")
+                .layer("sources")
+                .definedBy(internal + ".[jmx|simpleclient|clientjava]")
+                .layer("collect")
+                .definedBy(internal + ".collect")
+                .layer("repair")
+                .definedBy(internal + ".repair")
+                .layer("write")
+                .definedBy(internal + ".write")
+                .layer("scrape")
+                .definedBy(internal)
+                .whereLayer("encoding")
+                .mayNotAccessAnyLayer()
+                .whereLayer("model")
+                .mayOnlyAccessLayers("encoding")
+                .whereLayer("sources")
+                .mayOnlyAccessLayers("collect", "model", "encoding")
+                .whereLayer("collect")
+                .mayOnlyAccessLayers("model")
+                .whereLayer("repair")
+                .mayOnlyAccessLayers("model")
+                .whereLayer("write")
+                .mayOnlyAccessLayers("repair", "model", "encoding"));
     }
 
     @Test

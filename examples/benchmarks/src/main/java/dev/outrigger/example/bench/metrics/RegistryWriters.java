@@ -4,7 +4,7 @@ import dev.outrigger.metrics.PrometheusSource;
 import dev.outrigger.metrics.internal.Exposition;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.NameFilter;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;

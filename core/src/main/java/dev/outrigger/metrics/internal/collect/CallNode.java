@@ -1,0 +1,53 @@
+package dev.outrigger.metrics.internal.collect;
+
+import dev.outrigger.metrics.internal.collect.RunningCalls.Running;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A call and what came of it in one collection. Guarded by the lock of its {@link SourceRun}. */
+final class CallNode<T> {
+
+    final HostCall<T> call;
+
+    /** The call in whose fallback this one is. */
+    final @Nullable CallNode<T> replaces;
+
+    /** The calls that follow from the result; without a result, the fallback. */
+    List<CallNode<T>> next = List.of();
+
+    /** This call while it runs, or the one with its key from an earlier collection. */
+    @Nullable
+    Running running;
+
+    @Nullable
+    List<T> values;
+
+    /** Read only after {@link #running} is null again. */
+    @Nullable
+    Throwable failure;
+
+    boolean selected = true;
+    long startNanos;
+
+    CallNode(HostCall<T> call, @Nullable CallNode<T> replaces) {
+        this.call = call;
+        this.replaces = replaces;
+    }
+
+    /** Returns whether this is the fallback of a call that has returned after all. */
+    boolean isObsolete() {
+        return replaces != null && (replaces.values != null || replaces.isObsolete());
+    }
+
+    void giveUpAfter(long nanos) {
+        if (running != null) {
+            running.awaitedNanos = Math.max(running.awaitedNanos, nanos);
+        }
+    }
+
+    void release() {
+        next.forEach(CallNode::release);
+        next = List.of();
+        values = null;
+    }
+}

@@ -1,0 +1,138 @@
+package dev.outrigger.metrics.internal.collect;
+
+import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.NameFilter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * One collection of several sources. One thread makes all calls, as long as they are fast. If the collection takes longer than a tick, each
+ * source gets a thread of its own, and one more for each call that stalls.
+ *
+ * <p>Safe for use by any thread.
+ */
+public final class CollectionRun {
+
+    /** How often {@link #tick} is called. */
+    public static final Duration TICK = Duration.ofMillis(25);
+
+    /** A little less than a tick, so that a call that hangs holds up the next ones for one tick. */
+    private static final long STALL_NANOS = Duration.ofMillis(20).toNanos();
+
+    private final List<SourceRun<?>> sources = new ArrayList<>();
+
+    /**
+     * What was read of one source.
+     *
+     * @param families also a {@link FailedFamily} for each call without a value
+     * @param filtered whether calls were left out because no scraper has asked for them
+     */
+    public record Outcome(List<Collected> families, boolean filtered) {}
+
+    /** @param budget how long the collection may take */
+    public CollectionRun(List<SourceCalls<?>> calls, NameFilter filter, Duration budget, LongSupplier nanoTime) {
+        calls.forEach(each -> sources.add(new SourceRun<>(each, each.running(), filter, budget.toNanos(), nanoTime)));
+    }
+
+    /** Collects on this thread, without a time limit, and whatever other threads do. */
+    public static Outcome runHere(SourceCalls<?> calls) {
+        SourceRun<?> run = new SourceRun<>(calls, new RunningCalls(), NameFilter.everything(), 0, System::nanoTime);
+        run.work();
+        return run.outcome();
+    }
+
+    /** Collects on new threads, which end with their last call. Only a wrapped source of MBeans needs that. */
+    static Outcome runWithin(SourceCalls<?> calls, Duration timeout) throws InterruptedException {
+        long endNanos = System.nanoTime() + timeout.toNanos();
+        CollectionRun run = new CollectionRun(List.of(calls), NameFilter.everything(), timeout, System::nanoTime);
+        CountDownLatch finished = new CountDownLatch(1);
+        Executor workers = work -> {
+            Runnable task = () -> {
+                work.run();
+                if (run.isFinished()) {
+                    finished.countDown();
+                }
+            };
+            Thread thread = new Thread(task, "outrigger-jmx");
+            thread.setDaemon(true);
+            thread.start();
+        };
+        try {
+            workers.execute(run::work);
+            while (!finished.await(TICK.toNanos(), TimeUnit.NANOSECONDS) && System.nanoTime() - endNanos < 0) {
+                run.tick(workers);
+            }
+            run.stop();
+            return run.outcomes().get(0);
+        } finally {
+            run.stop();
+            run.release();
+        }
+    }
+
+    /** Works on each source that has no thread yet. */
+    public void work() {
+        for (SourceRun<?> source : sources) {
+            if (source.claim()) {
+                source.work();
+            }
+        }
+    }
+
+    /**
+     * Adds threads where calls wait for others.
+     *
+     * @param workers starts a task at once
+     */
+    public void tick(Executor workers) {
+        for (SourceRun<?> source : sources) {
+            if (source.needsWorker(STALL_NANOS)) {
+                workers.execute(source::work);
+            }
+        }
+    }
+
+    /** Also makes the calls that another scraper needs. */
+    public void select(NameFilter filter, Duration budget) {
+        sources.forEach(source -> source.select(filter, budget.toNanos()));
+    }
+
+    /** Returns whether waiting cannot bring more values. */
+    public boolean isFinished() {
+        for (SourceRun<?> source : sources) {
+            if (!source.isFinished()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns what has been read so far, for each source. */
+    public List<Outcome> outcomes() {
+        List<Outcome> outcomes = new ArrayList<>(sources.size());
+        for (SourceRun<?> source : sources) {
+            try {
+                outcomes.add(source.outcome());
+            } catch (RuntimeException e) {
+                outcomes.add(new Outcome(List.of(new FailedFamily("", e)), false));
+            }
+        }
+        return outcomes;
+    }
+
+    /** Starts no further call. */
+    public void stop() {
+        sources.forEach(SourceRun::stop);
+    }
+
+    /** Lets go of the values, after {@link #stop()}. */
+    public void release() {
+        sources.forEach(SourceRun::release);
+    }
+}

@@ -1,0 +1,210 @@
+package dev.outrigger.metrics.internal.collect;
+
+import dev.outrigger.metrics.SampleSuffix;
+import dev.outrigger.metrics.internal.model.Collected;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * Collects a registry in one call. If that throws or hangs, collects it in smaller and smaller parts, until the collector is isolated.
+ *
+ * <p>The registries of simpleclient and client_java do not return their collectors. But they can be filtered by names, and then call
+ * only the collectors of such a name, and those of which they know no name. Filtering by each single name would call a collector once for
+ * each of its families, and the collectors without a name every time. A family that has failed keeps a call of its own until it
+ * succeeds, so the search is not repeated at each scrape.
+ */
+public final class RegistryCalls extends SourceCalls<Collected> {
+
+    /** Bisection finds one collector that throws among a thousand in twenty calls. */
+    private static final int PARTS_IF_THROWN = 2;
+
+    /** More parts, since each step of the search for a collector that hangs costs time and a thread. */
+    private static final int PARTS_IF_HUNG = 16;
+
+    /** Leaves threads for the rest of the registry: a collector that hangs takes one for each of its families. */
+    private static final int MAX_SEARCHING = RunningCalls.MAX_OF_SOURCE - 20;
+
+    private final Registry registry;
+    private final List<SampleSuffix> suffixes;
+
+    /** The families of calls that have failed, until a call with them succeeds. */
+    private final Set<Part> suspects = ConcurrentHashMap.newKeySet();
+
+    /** @param suffixes of the names of samples, if the registry passes these to the filter too */
+    public RegistryCalls(Registry registry, List<SampleSuffix> suffixes) {
+        this.registry = registry;
+        this.suffixes = suffixes;
+    }
+
+    /** A registry of a library. */
+    public interface Registry {
+
+        /** Collects all families. */
+        List<Collected> collect();
+
+        /** Collects the families with a name that a filter accepts. */
+        List<Collected> collect(Predicate<String> names);
+
+        /** Returns a call for each collector, if the registry tells them. Runs no code of the host. */
+        default Optional<List<HostCall<Collected>>> collectors() {
+            return Optional.empty();
+        }
+
+        /** Receives the families of each collection. */
+        default void collected(List<Collected> families) {}
+    }
+
+    @Override
+    protected List<HostCall<Collected>> first() {
+        return registry.collectors().orElseGet(() -> {
+            List<HostCall<Collected>> calls = new ArrayList<>();
+            Set<String> excluded = new HashSet<>();
+            for (Part part : suspects) {
+                calls.add(new PartsCall(List.of(part)));
+                excluded.addAll(part.names);
+            }
+            calls.add(0, new RestCall(excluded));
+            return calls;
+        });
+    }
+
+    @Override
+    protected List<Collected> families(List<Collected> values) {
+        values.sort(Comparator.comparing(Collected::name)); // Fast for one call, whose families are sorted.
+        registry.collected(values);
+        return values;
+    }
+
+    /** Groups names by family. The name of a family comes after the names of its samples, as in simpleclient's {@code getNames()}. */
+    private List<Part> parts(List<String> names) {
+        List<Part> parts = new ArrayList<>();
+        Part current = new Part("", new HashSet<>());
+        for (int i = names.size() - 1; i >= 0; i--) {
+            String name = names.get(i);
+            if (!isSampleOf(current.base, name)) {
+                current = new Part(name, new HashSet<>());
+                parts.add(current);
+            }
+            current.names.add(name);
+        }
+        return parts;
+    }
+
+    private boolean isSampleOf(String base, String name) {
+        return !base.isEmpty() && suffixes.stream().anyMatch(suffix -> name.equals(base + suffix.text()));
+    }
+
+    private HostCall.Result<Collected> divide(List<Part> parts, boolean hangs) {
+        int most = hangs ? PARTS_IF_HUNG : PARTS_IF_THROWN;
+        int count = parts.size() < 2 * most ? parts.size() : most; // Spares a last step for a few pairs.
+        List<PartsCall> calls = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            calls.add(new PartsCall(
+                    List.copyOf(parts.subList(i * parts.size() / count, (i + 1) * parts.size() / count))));
+        }
+        return HostCall.Result.continuedBy(calls);
+    }
+
+    /** The names that one family uses. */
+    private record Part(String base, Set<String> names) {}
+
+    /** Collects everything that is no suspect: normally the whole registry. */
+    private final class RestCall implements HostCall<Collected> {
+
+        private final Set<String> excluded;
+
+        RestCall(Set<String> excluded) {
+            this.excluded = excluded;
+        }
+
+        @Override
+        public String name() {
+            return "";
+        }
+
+        @Override
+        public Object key() {
+            return excluded;
+        }
+
+        @Override
+        public Result<Collected> run() {
+            List<Collected> families =
+                    excluded.isEmpty() ? registry.collect() : registry.collect(name -> !excluded.contains(name));
+            suspects.removeIf(part -> !excluded.contains(part.base));
+            return Result.of(families);
+        }
+
+        @Override
+        public Optional<HostCall<Collected>> fallback(boolean hangs) {
+            return Optional.of(HostCall.of("", "names", () -> divide(parts(names()), hangs)));
+        }
+
+        /** The registry passes each name to the filter, which accepts none. That calls only the collectors of which it knows no name. */
+        private List<String> names() {
+            Set<String> names = new LinkedHashSet<>();
+            registry.collect(name -> {
+                names.add(name);
+                return false;
+            });
+            names.removeAll(excluded);
+            return List.copyOf(names);
+        }
+    }
+
+    private final class PartsCall implements HostCall<Collected> {
+
+        private final List<Part> parts;
+
+        PartsCall(List<Part> parts) {
+            this.parts = parts;
+        }
+
+        @Override
+        public String name() {
+            return parts.get(0).base;
+        }
+
+        @Override
+        public Object key() {
+            return parts;
+        }
+
+        @Override
+        public Object kind() {
+            return PartsCall.class;
+        }
+
+        @Override
+        public int maxOfKind() {
+            return MAX_SEARCHING;
+        }
+
+        @Override
+        public Result<Collected> run() {
+            Set<String> wanted = new HashSet<>();
+            parts.forEach(part -> wanted.addAll(part.names));
+            if (parts.size() == 1) {
+                suspects.add(parts.get(0));
+            }
+            List<Collected> families = registry.collect(wanted::contains);
+            parts.forEach(suspects::remove);
+            return Result.of(families);
+        }
+
+        @Override
+        public Optional<HostCall<Collected>> fallback(boolean hangs) {
+            suspects.addAll(parts);
+            return parts.size() == 1
+                    ? Optional.empty()
+                    : Optional.of(HostCall.of(name(), this, () -> divide(parts, hangs)));
+        }
+    }
+}

@@ -1,0 +1,307 @@
+package dev.outrigger.metrics.internal.collect;
+
+import dev.outrigger.metrics.internal.collect.CollectionRun.Outcome;
+import dev.outrigger.metrics.internal.collect.RunningCalls.Running;
+import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.NameFilter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls of one source in one collection. They form a tree: a call can lead to further calls, and one that fails to its fallback.
+ *
+ * <p>Safe for use by any thread. All state is guarded by {@link #running}, which no thread holds while it calls the host.
+ *
+ * @param <T> the type of the values of the calls
+ */
+final class SourceRun<T> {
+
+    private final SourceCalls<T> calls;
+    private final RunningCalls running;
+    private final LongSupplier nanoTime;
+    private final List<CallNode<T>> roots;
+    private final Deque<CallNode<T>> queue = new ArrayDeque<>();
+
+    /** The calls of this collection that have not returned. */
+    private final List<CallNode<T>> active = new ArrayList<>();
+
+    /** Calls that another collection is making, and that are made again when they return. */
+    private final List<CallNode<T>> blocked = new ArrayList<>();
+
+    /** Calls that wait until another one of their kind returns. */
+    private final Map<Object, Deque<CallNode<T>>> deferred = new HashMap<>();
+
+    /** Calls whose values no scraper has asked for. */
+    private final List<CallNode<T>> unselected = new ArrayList<>();
+
+    private final long startNanos;
+    private NameFilter filter;
+    private long budgetNanos;
+    private boolean claimed;
+    private boolean workerExpected;
+    private boolean stopped;
+    private long latestStartNanos;
+
+    /** @param budgetNanos how long the collection may take */
+    SourceRun(SourceCalls<T> calls, RunningCalls running, NameFilter filter, long budgetNanos, LongSupplier nanoTime) {
+        this.calls = calls;
+        this.running = running;
+        this.filter = filter;
+        this.budgetNanos = budgetNanos;
+        this.nanoTime = nanoTime;
+        this.startNanos = nanoTime.getAsLong();
+        this.latestStartNanos = startNanos;
+        this.roots = enqueue(calls.first(), null);
+    }
+
+    /** Returns whether the caller is to work on this source, because no other thread does. */
+    boolean claim() {
+        synchronized (running) {
+            boolean free = !claimed || workerExpected; // The system may have had no thread for that worker.
+            claimed = true;
+            return free;
+        }
+    }
+
+    /** Makes calls on this thread until none is left. */
+    void work() {
+        for (CallNode<T> node = start(); node != null; node = start()) {
+            HostCall.Result<T> result = null;
+            try {
+                result = node.call.run();
+            } catch (Throwable e) { // The host's code: even an Error must only cost this call.
+                node.failure = e;
+            } finally {
+                end(node, result);
+            }
+        }
+    }
+
+    /** Also makes the calls that another scraper needs. */
+    void select(NameFilter other, long otherBudgetNanos) {
+        synchronized (running) {
+            budgetNanos = Math.max(budgetNanos, otherBudgetNanos);
+            filter = filter.or(other);
+            queue.addAll(unselected);
+            unselected.clear();
+        }
+    }
+
+    /**
+     * Starts the fallbacks of calls that have used up half of the time that they had.
+     *
+     * @param stallNanos after this time, a call no longer holds up the next ones
+     * @return whether the caller must start a thread that {@linkplain #work() works}
+     */
+    boolean needsWorker(long stallNanos) {
+        synchronized (running) {
+            long now = nanoTime.getAsLong();
+            active.forEach(node -> fallBackIfLate(node, now));
+            blocked.removeIf(node -> resume(node, now));
+            boolean needed = (!claimed || now - latestStartNanos >= stallNanos) && !workerExpected && hasWork();
+            claimed |= needed;
+            workerExpected |= needed;
+            return needed;
+        }
+    }
+
+    /** Returns whether waiting cannot bring more values. */
+    boolean isFinished() {
+        synchronized (running) {
+            return !hasWork()
+                    && active.stream().allMatch(CallNode::isObsolete)
+                    && blocked.stream().allMatch(CallNode::isObsolete);
+        }
+    }
+
+    /** Starts no further call. */
+    void stop() {
+        synchronized (running) {
+            stopped = true;
+            long elapsed = nanoTime.getAsLong() - startNanos;
+            active.forEach(node -> node.giveUpAfter(elapsed));
+            blocked.forEach(node -> node.giveUpAfter(elapsed));
+        }
+    }
+
+    /** Returns what has been read so far. */
+    Outcome outcome() {
+        List<T> values = new ArrayList<>();
+        List<Supplier<FailedFamily>> lost = new ArrayList<>(0);
+        boolean filtered;
+        synchronized (running) {
+            roots.forEach(node -> gather(node, values, lost));
+            filtered = !unselected.isEmpty();
+        }
+        List<Collected> families = new ArrayList<>(calls.families(values));
+        lost.forEach(loss -> families.add(loss.get()));
+        return new Outcome(families, filtered);
+    }
+
+    /** Lets go of the values: a call that never returns would keep them for ever. */
+    void release() {
+        synchronized (running) {
+            roots.forEach(CallNode::release);
+            queue.clear();
+            blocked.clear();
+            deferred.clear();
+            unselected.clear();
+        }
+    }
+
+    private boolean hasWork() {
+        return !stopped && !queue.isEmpty() && !running.isFull();
+    }
+
+    private List<CallNode<T>> enqueue(List<? extends HostCall<T>> next, @Nullable CallNode<T> replaces) {
+        List<CallNode<T>> nodes = new ArrayList<>(next.size());
+        for (HostCall<T> call : next) {
+            nodes.add(new CallNode<>(call, replaces));
+        }
+        queue.addAll(nodes);
+        return nodes;
+    }
+
+    /** Returns the next call that may be made now. */
+    private @Nullable CallNode<T> start() {
+        synchronized (running) {
+            workerExpected = false;
+            while (hasWork()) {
+                CallNode<T> node = queue.remove();
+                if (!node.isObsolete() && tryStart(node)) {
+                    return node;
+                }
+            }
+            return null;
+        }
+    }
+
+    private boolean tryStart(CallNode<T> node) {
+        node.selected = node.call.isSelectedBy(filter);
+        if (!node.selected) {
+            unselected.add(node);
+            return false;
+        }
+        Object key = node.call.key();
+        Object kind = node.call.kind();
+        node.startNanos = nanoTime.getAsLong();
+        node.running = running.get(key);
+        if (node.running != null && node.running.isOverdue(budgetNanos, node.startNanos)) {
+            fallBack(node, true);
+        } else if (node.running != null) {
+            blocked.add(node);
+        } else if (running.isFull(kind, node.call.maxOfKind())) {
+            deferred.computeIfAbsent(kind, any -> new ArrayDeque<>()).add(node);
+        } else {
+            active.add(node); // First: if memory is short, the call must not count as running for ever.
+            node.running = running.add(key, kind, node.startNanos);
+            latestStartNanos = node.startNanos;
+            return true;
+        }
+        return false;
+    }
+
+    /** Queues a blocked call again, if the other collection's call has returned or is overdue. */
+    private boolean resume(CallNode<T> node, long now) {
+        Running other = running.get(node.call.key());
+        if (other != null && !other.isOverdue(budgetNanos, now)) {
+            fallBackIfLate(node, now);
+            return false;
+        }
+        node.running = null;
+        queue.add(node);
+        return true;
+    }
+
+    /** A host that is only slow is spared the fallback from its second collection on. */
+    private void fallBackIfLate(CallNode<T> node, long now) {
+        long waited = now - node.startNanos;
+        if (waited >= startNanos + budgetNanos - now && waited > running.slowAnswerNanos * 5 / 4) {
+            fallBack(node, true);
+        }
+    }
+
+    private void end(CallNode<T> node, HostCall.@Nullable Result<T> result) {
+        synchronized (running) {
+            Running ended = node.running;
+            node.running = null;
+            active.remove(node);
+            if (ended == null) {
+                return;
+            }
+            running.remove(ended);
+            if (stopped) {
+                return;
+            }
+            Deque<CallNode<T>> waiting = deferred.remove(ended.kind);
+            if (waiting != null) {
+                queue.addAll(waiting);
+            }
+            if (result == null) {
+                fallBack(node, false);
+            } else {
+                if (!node.next.isEmpty()) {
+                    running.slowAnswerNanos = nanoTime.getAsLong() - node.startNanos;
+                }
+                node.next = enqueue(result.next(), node.replaces);
+                node.values = result.values();
+            }
+        }
+    }
+
+    private void fallBack(CallNode<T> node, boolean hangs) {
+        if (node.next.isEmpty()) {
+            node.call.fallback(hangs).ifPresent(call -> node.next = enqueue(List.of(call), node));
+        }
+    }
+
+    private void gather(CallNode<T> node, List<T> values, List<Supplier<FailedFamily>> lost) {
+        if (node.values != null) {
+            values.addAll(node.values);
+        } else if (node.next.isEmpty() && node.selected) {
+            // The stack is taken without the lock, which the event loop needs.
+            Supplier<Throwable> cause = causeOf(node);
+            lost.add(() -> new FailedFamily(node.call.name(), cause.get()));
+        }
+        node.next.forEach(next -> gather(next, values, lost));
+    }
+
+    private Supplier<Throwable> causeOf(CallNode<T> node) {
+        if (node.running != null) {
+            return node.running::timeout;
+        }
+        Throwable failure = node.failure;
+        if (failure != null) {
+            return () -> failure;
+        }
+        String reason = running.isFull() || running.isFull(node.call.kind(), node.call.maxOfKind())
+                ? "not called, since too many similar calls have not returned; the log has their stacks"
+                : "not called, since the calls before it took the whole timeout of the scrape;"
+                        + " serve fewer metrics, or raise scrape_timeout";
+        return () -> new NotCalledException(reason);
+    }
+
+    /** Has no stack, which would not show the cause. */
+    private static final class NotCalledException extends TimeoutException {
+
+        private static final long serialVersionUID = 1;
+
+        NotCalledException(String message) {
+            super(message);
+        }
+
+        @Override
+        public synchronized Throwable fillInStackTrace() {
+            return this;
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.internal.collect.HostCall;
+import dev.outrigger.metrics.internal.collect.SourceCalls;
+import dev.outrigger.metrics.internal.jmx.JmxBean.Numbers;
+import dev.outrigger.metrics.internal.model.Collected;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+/** The calls for MBeans: one finds those that match, then there is one for each. */
+public final class JmxCalls extends SourceCalls<Numbers> {
+
+    /** To query the names of thousands of MBeans takes a quarter of a scrape. */
+    private static final int SCRAPES_UNTIL_QUERY = 4;
+
+    private final MBeanServer server;
+    private final List<ObjectName> patterns;
+
+    /** All MBeans of the last scrape, and those of them that are read. Used by one call at a time. */
+    private Map<ObjectName, JmxBean> known = Map.of();
+
+    private List<BeanCall> beans = List.of();
+
+    /** One for each MBean that is not read, since it would repeat the series of another. */
+    private List<Numbers> duplicates = List.of();
+
+    private int mbeanCount;
+    private int scrapesLeft;
+
+    public JmxCalls(MBeanServer server, List<ObjectName> patterns) {
+        this.server = server;
+        this.patterns = patterns;
+    }
+
+    @Override
+    protected List<HostCall<Numbers>> first() {
+        return List.of(HostCall.of("", "", () -> {
+            List<BeanCall> present = presentBeans();
+            return new HostCall.Result<>(duplicates, present);
+        }));
+    }
+
+    @Override
+    protected List<Collected> families(List<Numbers> values) {
+        JmxFamilies families = new JmxFamilies();
+        values.forEach(families::add);
+        return families.toList();
+    }
+
+    /** The MBeans that match now, each with what is remembered of it; those that are gone are forgotten. */
+    private List<BeanCall> presentBeans() {
+        int count = server.getMBeanCount();
+        if (count == mbeanCount && scrapesLeft-- > 0 && known.keySet().stream().allMatch(server::isRegistered)) {
+            return beans;
+        }
+        mbeanCount = count;
+        scrapesLeft = SCRAPES_UNTIL_QUERY - 1;
+        Set<ObjectName> names = names();
+        if (!names.equals(known.keySet())) {
+            Map<ObjectName, JmxBean> present = new TreeMap<>();
+            names.forEach(name -> present.put(name, known.containsKey(name) ? known.get(name) : new JmxBean(name)));
+            known = present;
+            separateDuplicates(present.values());
+        }
+        return beans;
+    }
+
+    private void separateDuplicates(Collection<JmxBean> present) {
+        Map<String, JmxBean> first = new LinkedHashMap<>();
+        List<Numbers> others = new ArrayList<>();
+        for (JmxBean bean : present) {
+            JmxBean same = first.putIfAbsent(bean.identity(), bean);
+            if (same != null) {
+                String message =
+                        "its metrics would have the names and labels of '" + same.name() + "', which is served";
+                others.add(bean.failed(new IllegalArgumentException(message)));
+            }
+        }
+        beans = first.values().stream().map(bean -> new BeanCall(bean, server)).toList();
+        duplicates = others;
+    }
+
+    private Set<ObjectName> names() {
+        if (patterns.size() == 1) {
+            return server.queryNames(patterns.get(0), null);
+        }
+        Set<ObjectName> names = new HashSet<>();
+        patterns.forEach(pattern -> names.addAll(server.queryNames(pattern, null)));
+        return names;
+    }
+
+    private record BeanCall(JmxBean bean, MBeanServer server) implements HostCall<Numbers> {
+
+        @Override
+        public String name() {
+            return bean.name().toString();
+        }
+
+        @Override
+        public Object key() {
+            return bean.name();
+        }
+
+        @Override
+        public Object kind() {
+            return bean.kind();
+        }
+
+        @Override
+        public Result<Numbers> run() {
+            return Result.of(List.of(bean.read(server)));
+        }
+    }
+}

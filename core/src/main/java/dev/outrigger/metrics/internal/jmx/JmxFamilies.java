@@ -1,0 +1,66 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.MetricType;
+import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.RecordedSamples;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Gathers the numbers of all MBeans by the name of their family, each series once. Runs no code of the host. For one thread. */
+public final class JmxFamilies {
+
+    private final Map<String, Gathered> families = new HashMap<>();
+    private final Map<String, FailedFamily> losses = new LinkedHashMap<>();
+
+    /** One number. */
+    record Sample(JmxNames.Family family, JmxNames.Series series, double value) {}
+
+    private record Gathered(String help, RecordedSamples samples, Set<JmxNames.Series> series) {}
+
+    /** Adds the result of one MBean. Of two numbers with one name and the same labels, the first is served; so is its help. */
+    public void add(JmxBean.Numbers numbers) {
+        for (FailedFamily loss : numbers.losses) {
+            losses.putIfAbsent(loss.name(), loss);
+        }
+        for (Sample sample : numbers.samples) {
+            Gathered family = families.get(sample.family.name());
+            if (family == null) {
+                family =
+                        new Gathered(sample.family.help(), new RecordedSamples(MetricType.UNKNOWN, 1), new HashSet<>());
+                families.put(sample.family.name(), family);
+            }
+            if (family.series.add(sample.series)) {
+                family.samples.add(sample.series.labels(), sample.value);
+            } else {
+                losses.computeIfAbsent(numbers.bean + " " + sample.family.name(), name -> repeated(name, sample));
+            }
+        }
+    }
+
+    private static FailedFamily repeated(String name, Sample sample) {
+        String series = sample.family.name() + sample.series.labels();
+        return new FailedFamily(
+                name,
+                new IllegalArgumentException("series: " + series + " (expected: from one MBean and one row only)"));
+    }
+
+    /** Returns the families sorted by name, and then a {@link FailedFamily} for each loss. The caller may change the list. */
+    public List<Collected> toList() {
+        List<Collected> list = new ArrayList<>(families.size() + losses.size());
+        new TreeMap<>(families).forEach((name, family) -> {
+            Metadata metadata = Metadata.of(name, MetricType.UNKNOWN, family.help, "");
+            list.add(new Family(metadata, family.samples, false));
+        });
+        list.addAll(losses.values());
+        return list;
+    }
+}

@@ -1,0 +1,90 @@
+package dev.outrigger.metrics.internal.model;
+
+import dev.outrigger.metrics.MetricType;
+import dev.outrigger.metrics.SampleCursor;
+import dev.outrigger.metrics.SampleSuffix;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A metric family, whatever its source. Repairs turn one family into others, and writers read them. Immutable.
+ *
+ * @param fromRegistry whether a metrics library has collected it, which allows more than the formats do
+ */
+public record Family(Metadata metadata, Samples content, boolean fromRegistry) implements Collected {
+
+    /** Returns a new reader of all samples, which passes the errors of invalid ones to {@code losses}. */
+    public SampleReader read(Consumer<Throwable> losses) {
+        return content.read(SuffixSet.ALL, losses);
+    }
+
+    /** Returns a view with the samples whose suffixes are in a {@link SuffixSet}. */
+    public Family select(int selected) {
+        return (content.suffixes() & ~selected) == 0
+                ? this
+                : with((suffixes, losses) -> content.read(suffixes & selected, losses));
+    }
+
+    /** Returns a view of the samples with one name, as a family of that name whose samples have no suffix. */
+    public Family part(String sampleName, MetricType type) {
+        SampleSuffix suffix = metadata.suffixOf(sampleName);
+        Samples part = (suffixes, losses) -> new SampleReader(suffixes, losses) {
+            private final SampleReader whole = content.read(SuffixSet.of(suffix), losses);
+
+            @Override
+            protected boolean readStep() {
+                Sample sample = whole.next();
+                if (sample != null && (suffix != null || sampleName.equals(sample.otherName))) {
+                    add(sample).suffix = SampleSuffix.NONE;
+                }
+                return sample != null;
+            }
+        };
+        return new Family(metadata.ofPart(sampleName, type), part, fromRegistry);
+    }
+
+    /** Returns the same family with other samples. */
+    public Family with(Samples samples) {
+        return new Family(metadata, samples, fromRegistry);
+    }
+
+    @Override
+    public String name() {
+        return metadata.name();
+    }
+
+    @Override
+    public MetricType type() {
+        return metadata.type();
+    }
+
+    @Override
+    public String help() {
+        return metadata.help();
+    }
+
+    @Override
+    public String unit() {
+        return metadata.unit();
+    }
+
+    /** Only for a host that wraps a source. If a sample is invalid, the cursor throws after the last valid one. */
+    @Override
+    public SampleCursor samples() {
+        AtomicReference<@Nullable Throwable> loss = new AtomicReference<>();
+        SampleReader reader = read(loss::set);
+        return out -> {
+            for (Sample sample = reader.next(); sample != null; sample = reader.next()) {
+                sample.writeTo(out);
+                if (reader.isAtEndOfStep()) {
+                    return true;
+                }
+            }
+            if (loss.get() != null) {
+                throw new IllegalArgumentException("invalid sample in " + name(), loss.get());
+            }
+            return false;
+        };
+    }
+}

@@ -1,0 +1,24 @@
+package dev.outrigger.metrics.internal.model;
+
+import dev.outrigger.metrics.internal.encoding.Utf8Buffer;
+
+/** The labels of a sample, in the order in which they are written. Names are valid and differ, and no value is null. */
+public interface LabelSet {
+
+    int size();
+
+    String name(int index);
+
+    /** Returns a name as the host wrote it, which may have any character. */
+    default String hostName(int index) {
+        return name(index);
+    }
+
+    String value(int index);
+
+    /**
+     * Writes {@code a="1",b="2"}, as both text formats have it. This is not left to the writers, since most sources keep
+     * the text from scrape to scrape: to encode the labels would take longer than all the rest of a line.
+     */
+    void writeTo(Utf8Buffer out);
+}

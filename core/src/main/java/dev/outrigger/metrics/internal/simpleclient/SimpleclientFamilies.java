@@ -1,0 +1,56 @@
+package dev.outrigger.metrics.internal.simpleclient;
+
+import dev.outrigger.metrics.MetricType;
+import dev.outrigger.metrics.internal.collect.RegistryCalls;
+import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.Metadata;
+import io.prometheus.client.Collector.MetricFamilySamples;
+import io.prometheus.client.CollectorRegistry;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/** Collects the families of a registry of simpleclient, sorted by name. Safe for use by any thread. */
+public record SimpleclientFamilies(CollectorRegistry registry) implements RegistryCalls.Registry {
+
+    /** In one method, since each scrape compares thousands of names. */
+    private static final Comparator<MetricFamilySamples> BY_NAME_AND_TYPE = (one, other) -> {
+        int order = one.name.compareTo(other.name);
+        return order != 0 ? order : one.type.compareTo(other.type);
+    };
+
+    @Override
+    public List<Collected> collect() {
+        return families(registry.metricFamilySamples());
+    }
+
+    @Override
+    public List<Collected> collect(Predicate<String> names) {
+        return families(registry.filteredMetricFamilySamples(names::test));
+    }
+
+    private static List<Collected> families(Enumeration<MetricFamilySamples> collected) {
+        List<MetricFamilySamples> sorted = Collections.list(collected);
+        sorted.sort(BY_NAME_AND_TYPE);
+        List<Collected> families = new ArrayList<>(sorted.size());
+        sorted.forEach(each -> families.add(family(each)));
+        return families;
+    }
+
+    private static Collected family(MetricFamilySamples family) {
+        try {
+            MetricType type = MetricType.valueOf(family.type.name()); // Both enums have the same names.
+            Metadata metadata =
+                    Metadata.of(family.name, type, Objects.requireNonNullElse(family.help, ""), family.unit);
+            return new Family(metadata, new SimpleclientSamples(metadata, family.samples), true);
+        } catch (RuntimeException e) {
+            return FailedFamily.unnamed(e);
+        }
+    }
+}

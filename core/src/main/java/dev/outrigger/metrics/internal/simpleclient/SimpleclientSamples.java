@@ -1,0 +1,127 @@
+package dev.outrigger.metrics.internal.simpleclient;
+
+import dev.outrigger.metrics.Exemplar;
+import dev.outrigger.metrics.SampleExtras;
+import dev.outrigger.metrics.SampleSuffix;
+import dev.outrigger.metrics.internal.model.ListLabels;
+import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.Names;
+import dev.outrigger.metrics.internal.model.Sample;
+import dev.outrigger.metrics.internal.model.SampleReader;
+import dev.outrigger.metrics.internal.model.Samples;
+import dev.outrigger.metrics.internal.model.SuffixSet;
+import io.prometheus.client.Collector.MetricFamilySamples;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A view of the samples of a family that simpleclient has collected. Immutable. */
+final class SimpleclientSamples implements Samples {
+
+    private static final int PREFETCH_SAMPLES = 16;
+
+    private final MetricFamilySamples.Sample[] samples;
+
+    /** Found once, since simpleclient has only whole names, and most formats read a family twice. */
+    private final @Nullable SampleSuffix[] suffixOfSample;
+
+    private final int occurring;
+
+    SimpleclientSamples(Metadata family, List<MetricFamilySamples.Sample> collected) {
+        this.samples = collected.toArray(new MetricFamilySamples.Sample[0]);
+        this.suffixOfSample = new @Nullable SampleSuffix[samples.length];
+        int found = 0;
+        for (int i = 0; i < samples.length; i++) {
+            suffixOfSample[i] = samples[i] == null ? null : family.suffixOf(samples[i].name);
+            found |= SuffixSet.of(suffixOfSample[i]);
+        }
+        this.occurring = found;
+    }
+
+    @Override
+    public int suffixes() {
+        return occurring;
+    }
+
+    @Override
+    public SampleReader read(int suffixes, Consumer<Throwable> losses) {
+        return new Reader(suffixes, losses);
+    }
+
+    private static Exemplar exemplar(io.prometheus.client.exemplars.Exemplar exemplar) {
+        List<String> names = new ArrayList<>();
+        List<String> values = new ArrayList<>();
+        for (int i = 0; i < exemplar.getNumberOfLabels(); i++) {
+            names.add(exemplar.getLabelName(i));
+            values.add(exemplar.getLabelValue(i));
+        }
+        return new Exemplar(names, values, exemplar.getValue(), time(exemplar.getTimestampMs()));
+    }
+
+    private static OptionalLong time(@Nullable Long millis) {
+        return millis == null ? OptionalLong.empty() : OptionalLong.of(millis);
+    }
+
+    private final class Reader extends SampleReader {
+
+        private final int wanted;
+        private final ListLabels labels = new ListLabels();
+        private int next;
+        private int prefetched;
+
+        /** Never read: the assignment keeps the compiler from removing the prefetch. */
+        @SuppressWarnings("UnusedVariable")
+        private int prefetchedCharacters;
+
+        Reader(int wanted, Consumer<Throwable> losses) {
+            super(wanted, losses);
+            this.wanted = wanted;
+            // The samples of a histogram series share their strings.
+            this.prefetched = SuffixSet.has(occurring, SampleSuffix.BUCKET) ? samples.length : 0;
+        }
+
+        @Override
+        protected boolean readStep() {
+            while (next < samples.length && !SuffixSet.has(wanted, suffixOfSample[next])) {
+                next++;
+            }
+            if (next == samples.length) {
+                return false;
+            }
+            if (next >= prefetched) {
+                prefetch();
+            }
+            SampleSuffix suffix = suffixOfSample[next];
+            MetricFamilySamples.Sample given = samples[next++];
+            Sample sample = add(suffix, labels.set(given.labelNames, given.labelValues), given.value);
+            if (suffix == null) {
+                sample.otherName = Names.checkMetric(given.name);
+            }
+            if (given.timestampMs != null || given.exemplar != null) {
+                sample.setExtras(new SampleExtras(
+                        time(given.timestampMs),
+                        Optional.ofNullable(given.exemplar).map(SimpleclientSamples::exemplar)));
+            }
+            return true;
+        }
+
+        /**
+         * Reads the label values of the next samples ahead of time. The strings of a large registry are spread over the
+         * heap, and writing them is limited by memory latency; here the processor loads many of them in parallel.
+         */
+        private void prefetch() {
+            prefetched = Math.min(next + PREFETCH_SAMPLES, samples.length); // First, to go on after a null.
+            int characters = 0;
+            for (int i = next; i < prefetched; i++) {
+                List<String> values = samples[i].labelValues;
+                for (int j = 0; j < values.size(); j++) {
+                    characters += values.get(j).length();
+                }
+            }
+            prefetchedCharacters = characters;
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package dev.outrigger.metrics.internal.write;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.metrics.SampleSuffix;
+import dev.outrigger.metrics.internal.encoding.Utf8Buffer;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.Names;
+import dev.outrigger.metrics.internal.model.Sample;
+import dev.outrigger.metrics.internal.model.SampleReader;
+import java.util.function.Consumer;
+
+/**
+ * Writes what the two text formats have in common: a line for each sample. The comments come with the first sample, so a
+ * family without samples is left out.
+ */
+abstract sealed class LineWriter implements FamilyWriter permits TextWriter, OpenMetricsWriter {
+
+    private static final int SUFFIXES = SampleSuffix.values().length;
+
+    final Metadata family;
+
+    /** The name of the family without a suffix, as the scraper gets it. */
+    final String base;
+
+    private final boolean utf8Names;
+    private final boolean quoted;
+    private final SampleReader samples;
+
+    /** The encoded names of the samples, by their suffix. */
+    private final byte[][] names = new byte[SUFFIXES][];
+
+    private boolean begun;
+
+    LineWriter(Family family, boolean utf8Names, Consumer<Throwable> losses) {
+        this.family = family.metadata();
+        this.base = utf8Names ? this.family.hostBase() : this.family.base();
+        this.utf8Names = utf8Names && family.fromRegistry();
+        this.quoted = utf8Names && !Names.isMetric(base);
+        this.samples = family.read(losses);
+    }
+
+    abstract void writeComments(Utf8Buffer out);
+
+    /** Writes the timestamp and the exemplar of a sample. */
+    abstract void writeExtras(Utf8Buffer out, Sample sample);
+
+    @Override
+    public final boolean writeUpTo(Utf8Buffer out, int bytes) {
+        while (out.size() < bytes) {
+            Sample sample = samples.next();
+            if (sample == null) {
+                return true;
+            }
+            if (!begun) {
+                begun = true;
+                writeComments(out);
+            }
+            writeLine(out, sample);
+        }
+        return false;
+    }
+
+    /** Writes the start of a comment, such as {@code # TYPE requests_total}, and a space. */
+    final void beginComment(Utf8Buffer out, String start, SampleSuffix suffix) {
+        out.ascii(start);
+        out.put(nameWith(suffix));
+        out.put(' ');
+    }
+
+    private void writeLine(Utf8Buffer out, Sample sample) {
+        byte[] name = sample.suffix == null ? family.nameOf(sample).getBytes(UTF_8) : nameWith(sample.suffix);
+        if (utf8Names) {
+            writeUtf8Series(out, name, sample);
+        } else {
+            out.put(name);
+            writeLabels(out, sample);
+        }
+        out.put(' ');
+        if (sample.largeValue == 0) {
+            out.number(sample.value);
+        } else {
+            out.number(sample.largeValue);
+        }
+        if (sample.hasExtras()) {
+            writeExtras(out, sample);
+        }
+        out.put('\n');
+    }
+
+    private static void writeLabels(Utf8Buffer out, Sample sample) {
+        char separator = '{';
+        if (sample.labels.size() > 0) {
+            out.put(separator);
+            sample.labels.writeTo(out);
+            separator = ',';
+        }
+        if (sample.lastLabel != null) {
+            out.put(separator);
+            sample.lastLabel.writeTo(out);
+            separator = ',';
+        }
+        if (separator == ',') {
+            out.put('}');
+        }
+    }
+
+    /**
+     * Writes <code>{"a.b","c.d"="1"}</code> for what is {@code a_b{c_d="1"}} otherwise.
+     *
+     * @see <a href="https://prometheus.io/docs/instrumenting/escaping_schemes/">Escaping schemes</a>
+     */
+    private void writeUtf8Series(Utf8Buffer out, byte[] name, Sample sample) {
+        boolean inBraces = quoted && sample.suffix != null;
+        if (inBraces) {
+            out.put('{');
+        }
+        out.put(name);
+        for (int i = 0; i < sample.labelCount(); i++) {
+            out.put(inBraces ? ',' : '{');
+            inBraces = true;
+            String label = sample.labelName(i, true);
+            if (Names.isLabel(label)) {
+                out.ascii(label);
+            } else {
+                out.quoted(label);
+            }
+            out.put('=');
+            out.quoted(sample.labelValue(i));
+        }
+        if (inBraces) {
+            out.put('}');
+        }
+    }
+
+    private byte[] nameWith(SampleSuffix suffix) {
+        if (names[suffix.ordinal()] == null) {
+            names[suffix.ordinal()] = encode(base.concat(suffix.text()));
+        }
+        return names[suffix.ordinal()];
+    }
+
+    private byte[] encode(String name) {
+        if (!quoted) {
+            return name.getBytes(UTF_8);
+        }
+        Utf8Buffer text = new Utf8Buffer(name.length() + 2);
+        text.quoted(name);
+        return text.toByteArray();
+    }
+}
