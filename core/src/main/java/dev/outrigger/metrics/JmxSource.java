@@ -3,12 +3,11 @@ package dev.outrigger.metrics;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.metrics.internal.jmx.JmxCalls;
+import dev.outrigger.metrics.internal.jmx.JmxSelection;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import javax.management.MBeanServer;
-import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
 /**
@@ -41,7 +40,7 @@ import javax.management.ObjectName;
  * <p>Each MBean is asked once for all its attributes. One that throws, or does not answer within the timeout of the scrape, loses only its own
  * numbers and is counted; it is not asked again before it has answered. While eight MBeans of one domain, type and class hang, no others of
  * these are asked. Attributes that an MBean gains later appear after four scrapes at the latest, and so does a new MBean if one that
- * matches no pattern was removed since the scrape before.
+ * is not read was removed since the scrape before.
  */
 public final class JmxSource implements MetricsSource {
 
@@ -50,8 +49,13 @@ public final class JmxSource implements MetricsSource {
 
     final JmxCalls calls;
 
-    private JmxSource(MBeanServer server, List<ObjectName> patterns) {
-        this.calls = new JmxCalls(server, patterns);
+    private final MBeanServer server;
+    private final JmxSelection selection;
+
+    private JmxSource(MBeanServer server, JmxSelection selection) {
+        this.server = server;
+        this.selection = selection;
+        this.calls = new JmxCalls(server, selection);
     }
 
     /**
@@ -68,20 +72,32 @@ public final class JmxSource implements MetricsSource {
 
     /** Returns a source over the MBeans of another server, as {@link #of(String...)} does. */
     public static JmxSource of(MBeanServer server, String... patterns) {
-        requireNonNull(server, "server");
-        if (patterns.length == 0) {
-            throw new IllegalArgumentException("patterns: none (expected: object names such as java.lang:*)");
-        }
-        List<ObjectName> names = new ArrayList<>();
-        for (String pattern : patterns) {
-            try {
-                names.add(new ObjectName(pattern));
-            } catch (MalformedObjectNameException e) {
-                throw new IllegalArgumentException(
-                        "pattern: '" + pattern + "' (expected: an object name such as java.lang:type=Memory,*)", e);
-            }
-        }
-        return new JmxSource(server, List.copyOf(names));
+        return new JmxSource(requireNonNull(server, "server"), JmxSelection.of(patterns));
+    }
+
+    /**
+     * Returns a source like this one that never calls the MBeans whose names match a pattern. This source does not
+     * change.
+     *
+     * @param patterns object names as for {@link #of(String...)}, such as {@code kafka.log:type=Log,*}. Without the last
+     *     {@code ,*} a pattern matches only names that have no further key
+     * @throws IllegalArgumentException if a pattern is empty or malformed
+     */
+    public JmxSource excluding(String... patterns) {
+        return new JmxSource(server, selection.excluding(patterns));
+    }
+
+    /**
+     * Returns a source like this one that never asks for some attributes, so their getters are not called. This source
+     * does not change.
+     *
+     * @param pattern the MBeans, as for {@link #excluding}; {@code *:*} stands for all
+     * @param attributes the names of whole attributes as JMX spells them, in which {@code *} and {@code ?} stand for any
+     *     text and any character: {@code LastGcInfo}, {@code *Percentile}
+     * @throws IllegalArgumentException if the pattern is empty or malformed, or an attribute is empty, or there is none
+     */
+    public JmxSource excludingAttributes(String pattern, String... attributes) {
+        return new JmxSource(server, selection.excludingAttributes(pattern, attributes));
     }
 
     @Override

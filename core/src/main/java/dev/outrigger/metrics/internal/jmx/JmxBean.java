@@ -35,6 +35,7 @@ public final class JmxBean {
 
     private final ObjectName name;
     private final JmxNames names;
+    private final JmxSelection selection;
     private volatile Kind kind;
 
     /** The attributes that may hold numbers. */
@@ -46,7 +47,8 @@ public final class JmxBean {
     private int scrapesLeft;
 
     /** Creates the memory of an MBean that was not read yet. */
-    public JmxBean(ObjectName name) {
+    public JmxBean(ObjectName name, JmxSelection selection) {
+        this.selection = selection;
         this.name = name;
         this.names = new JmxNames(name);
         this.kind = new Kind(name.getDomain(), name.getKeyProperty("type"), null);
@@ -109,6 +111,9 @@ public final class JmxBean {
         }
         List<Attribute> values = new ArrayList<>(attributes.length);
         Throwable fault = readTogether(server, values);
+        if (values.size() > together.length) { // Some MBeans return all attributes, whatever they are asked for.
+            values.removeIf(value -> selection.excludes(name, value.getName()));
+        }
         JmxValues numbers = new JmxValues(name, names);
         for (String attribute : missing(values)) {
             try {
@@ -156,6 +161,7 @@ public final class JmxBean {
     private boolean isWanted(MBeanAttributeInfo attribute) {
         return attribute.isReadable()
                 && attribute.getName() != null
+                && !selection.excludes(name, attribute.getName())
                 && !kind.domain.equals("jdk.management.jfr")
                 && !(kind.domain.equals("java.lang") && attribute.getName().equals("AllThreadIds"));
     }

@@ -6,7 +6,6 @@ import dev.outrigger.metrics.internal.jmx.JmxBean.Numbers;
 import dev.outrigger.metrics.internal.model.Collected;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     private static final int SCRAPES_UNTIL_QUERY = 4;
 
     private final MBeanServer server;
-    private final List<ObjectName> patterns;
+    private final JmxSelection selection;
 
     /** All MBeans of the last scrape, and those of them that are read. Used by one call at a time. */
     private Map<ObjectName, JmxBean> known = Map.of();
@@ -35,9 +34,9 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     private int mbeanCount;
     private int scrapesLeft;
 
-    public JmxCalls(MBeanServer server, List<ObjectName> patterns) {
+    public JmxCalls(MBeanServer server, JmxSelection selection) {
         this.server = server;
-        this.patterns = patterns;
+        this.selection = selection;
     }
 
     @Override
@@ -63,10 +62,11 @@ public final class JmxCalls extends SourceCalls<Numbers> {
         }
         mbeanCount = count;
         scrapesLeft = SCRAPES_UNTIL_QUERY - 1;
-        Set<ObjectName> names = names();
+        Set<ObjectName> names = selection.beans(server);
         if (!names.equals(known.keySet())) {
             Map<ObjectName, JmxBean> present = new TreeMap<>();
-            names.forEach(name -> present.put(name, known.containsKey(name) ? known.get(name) : new JmxBean(name)));
+            names.forEach(name ->
+                    present.put(name, known.containsKey(name) ? known.get(name) : new JmxBean(name, selection)));
             known = present;
             separateDuplicates(present.values());
         }
@@ -86,15 +86,6 @@ public final class JmxCalls extends SourceCalls<Numbers> {
         }
         beans = first.values().stream().map(bean -> new BeanCall(bean, server)).toList();
         duplicates = others;
-    }
-
-    private Set<ObjectName> names() {
-        if (patterns.size() == 1) {
-            return server.queryNames(patterns.get(0), null);
-        }
-        Set<ObjectName> names = new HashSet<>();
-        patterns.forEach(pattern -> names.addAll(server.queryNames(pattern, null)));
-        return names;
     }
 
     private record BeanCall(JmxBean bean, MBeanServer server) implements HostCall<Numbers> {

@@ -1,0 +1,92 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.management.MBeanServer;
+import javax.management.MalformedObjectNameException;
+import javax.management.ObjectName;
+
+/** The MBeans and attributes that a source reads. Immutable. */
+public final class JmxSelection {
+
+    private final List<ObjectName> included;
+    private final List<ObjectName> excluded;
+    private final List<Attributes> excludedAttributes;
+
+    private record Attributes(ObjectName beans, Pattern name) {}
+
+    private JmxSelection(List<ObjectName> included, List<ObjectName> excluded, List<Attributes> excludedAttributes) {
+        this.included = included;
+        this.excluded = excluded;
+        this.excludedAttributes = excludedAttributes;
+    }
+
+    /** Returns all attributes of the MBeans that match one of the patterns. */
+    public static JmxSelection of(String... patterns) {
+        if (patterns.length == 0) {
+            throw new IllegalArgumentException("patterns: none (expected: object names such as java.lang:*)");
+        }
+        return new JmxSelection(
+                Stream.of(patterns).map(JmxSelection::objectName).toList(), List.of(), List.of());
+    }
+
+    public JmxSelection excluding(String... patterns) {
+        Stream<ObjectName> more = Stream.of(patterns).map(JmxSelection::exclusion);
+        return new JmxSelection(included, Stream.concat(excluded.stream(), more).toList(), excludedAttributes);
+    }
+
+    public JmxSelection excludingAttributes(String pattern, String... attributes) {
+        ObjectName beans = exclusion(pattern);
+        if (attributes.length == 0) {
+            throw new IllegalArgumentException("attributes: none (expected: names such as Count or *Percentile)");
+        }
+        Stream<Attributes> more = Stream.of(attributes).map(name -> new Attributes(beans, wildcards(name)));
+        return new JmxSelection(
+                included,
+                excluded,
+                Stream.concat(excludedAttributes.stream(), more).toList());
+    }
+
+    /** Returns the names of the selected MBeans. Calls none of them. */
+    Set<ObjectName> beans(MBeanServer server) {
+        Set<ObjectName> names = new HashSet<>();
+        included.forEach(pattern -> names.addAll(server.queryNames(pattern, null)));
+        excluded.forEach(pattern -> names.removeIf(pattern::apply));
+        return names;
+    }
+
+    boolean excludes(ObjectName bean, String attribute) {
+        return excludedAttributes.stream()
+                .anyMatch(each ->
+                        each.beans.apply(bean) && each.name.matcher(attribute).matches());
+    }
+
+    /** For JMX an empty name matches everything, so an empty line of a configuration would remove all metrics. */
+    private static ObjectName exclusion(String pattern) {
+        if (pattern.isBlank()) {
+            throw new IllegalArgumentException(
+                    "pattern: empty (expected: an object name such as java.lang:type=Memory,*)");
+        }
+        return objectName(pattern.strip());
+    }
+
+    private static ObjectName objectName(String pattern) {
+        try {
+            return new ObjectName(pattern);
+        } catch (MalformedObjectNameException e) {
+            throw new IllegalArgumentException(
+                    "pattern: '" + pattern + "' (expected: an object name such as java.lang:type=Memory,*)", e);
+        }
+    }
+
+    private static Pattern wildcards(String attribute) {
+        if (attribute.isBlank()) {
+            throw new IllegalArgumentException("attribute: empty (expected: a name such as Count or *Percentile)");
+        }
+        String quoted = Pattern.quote(attribute.strip());
+        return Pattern.compile(quoted.replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"), Pattern.DOTALL);
+    }
+}
