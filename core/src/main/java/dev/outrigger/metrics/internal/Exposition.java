@@ -46,7 +46,7 @@ public final class Exposition {
 
     private final Deque<FamilyWriter> writers = new ArrayDeque<>();
     private @Nullable Throwable loss;
-    private final Consumer<Throwable> losses = error -> loss = loss == null ? error : loss;
+    private final Consumer<Throwable> losses = this::lose;
     private boolean ended;
 
     Exposition(
@@ -90,6 +90,7 @@ public final class Exposition {
     private void nextFamily() {
         if (current != null) {
             errors.recordWriting(current.source(), current.family().metadata().base(), loss);
+            current.family().content().served(format.isProtobuf());
             current = null;
             loss = null;
         }
@@ -108,9 +109,12 @@ public final class Exposition {
         }
     }
 
+    private void lose(Throwable error) {
+        loss = loss == null ? error : loss;
+    }
+
     private void repair(Family family) {
         boolean utf8 = format.hasUtf8Names();
-        family.content().served(format.isProtobuf());
         if (format.isProtobuf()) {
             for (ProtobufRepair.Message message : ProtobufRepair.repair(family, filter, utf8, losses)) {
                 writers.add(ProtobufWriter.of(message, utf8));

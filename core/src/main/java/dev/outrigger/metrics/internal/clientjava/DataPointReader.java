@@ -34,7 +34,7 @@ final class DataPointReader extends SampleReader {
     private static final int PREFETCH_POINTS = 32;
 
     private final DataPoints source;
-    private final List<? extends DataPointSnapshot> points;
+    private final Object[] points;
     private final boolean created;
     private final DataPointLabels labels;
     private int next;
@@ -53,7 +53,7 @@ final class DataPointReader extends SampleReader {
     DataPointReader(DataPoints source, int suffixes, Consumer<Throwable> losses) {
         super(suffixes, losses);
         this.source = source;
-        this.points = source.points();
+        this.points = source.points().toArray();
         this.created = SuffixSet.has(source.suffixes(), SampleSuffix.CREATED);
         this.labels = new DataPointLabels(
                 source.encodedLabels().getOrDefault(source.family().name(), EncodedLabels.NONE));
@@ -61,7 +61,7 @@ final class DataPointReader extends SampleReader {
 
     @Override
     protected boolean readStep() {
-        if (next == points.size()) {
+        if (next == points.length) {
             source.encodedLabels().put(source.family().name(), labels.end());
             return false;
         }
@@ -69,7 +69,7 @@ final class DataPointReader extends SampleReader {
         if (index % PREFETCH_POINTS == 0) {
             prefetch(index);
         }
-        DataPointSnapshot point = points.get(index);
+        DataPointSnapshot point = (DataPointSnapshot) points[index];
         labels.next(point.getLabels());
         if (point instanceof CounterDataPointSnapshot counter) {
             sample(point, SampleSuffix.TOTAL, counter.getValue(), counter.getExemplar());
@@ -99,16 +99,19 @@ final class DataPointReader extends SampleReader {
      * are spread over the memory; here the processor loads many of them in parallel.
      */
     private void prefetch(int first) {
-        int count = Math.min(PREFETCH_POINTS, points.size() - first);
+        int count = Math.min(PREFETCH_POINTS, points.length - first);
         int found = 0;
         for (int i = 0; i < count; i++) {
-            prefetchedLabels[i] = points.get(first + i).getLabels();
+            DataPointSnapshot point = (DataPointSnapshot) points[first + i];
+            prefetchedLabels[i] = point.getLabels();
+            found += (int) point.getScrapeTimestampMillis();
         }
         for (int i = 0; i < count; i++) {
             found += prefetchedLabels[i].size();
         }
         for (int i = 0; i < count; i++) {
-            found += prefetchedLabels[i].isEmpty() || prefetchedLabels[i].getValue(0) == null ? 0 : 1;
+            Labels each = prefetchedLabels[i];
+ found += each.size() == 0 || each.getValue(each.size() - 1) == null ? 0 : 1;
         }
         prefetchedValues = found;
     }
@@ -116,6 +119,7 @@ final class DataPointReader extends SampleReader {
     private void buckets(HistogramDataPointSnapshot point) {
         ClassicHistogramBuckets buckets = point.getClassicBuckets();
         if (buckets.isEmpty()) {
+            source.lacksClassicBuckets().set(true);
             Sample all = sample(
                     point,
                     SampleSuffix.BUCKET,

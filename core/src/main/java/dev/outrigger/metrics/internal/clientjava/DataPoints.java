@@ -14,6 +14,7 @@ import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSna
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -22,13 +23,14 @@ import java.util.function.Consumer;
  * @param created whether the time at which each series began is a sample
  * @param encodedLabels the labels of the last scrape by family, which each reader replaces
  * @param nativeOnly the histograms without classic buckets that need no warning any more
+ * @param lacksClassicBuckets whether a reader has met a series with only native buckets
  */
 record DataPoints(
         Metadata family,
         List<? extends DataPointSnapshot> points,
         boolean created,
         Map<String, EncodedLabels> encodedLabels,
-        Set<String> nativeOnly)
+        Set<String> nativeOnly, AtomicBoolean lacksClassicBuckets)
         implements Samples {
 
     private static final Log LOG = Log.of("outrigger.metrics");
@@ -52,9 +54,7 @@ record DataPoints(
     /** Does not warn after a scraper has got the buckets, since text is then for people with {@code curl}. */
     @Override
     public void served(boolean withNativeBuckets) {
-        if (family.hasBuckets()
-                && points.stream().anyMatch(point -> !((HistogramDataPointSnapshot) point).hasClassicHistogramData())
-                && nativeOnly.size() < MAX_WARNINGS
+        if (lacksClassicBuckets.get() && nativeOnly.size() < MAX_WARNINGS
                 && nativeOnly.add(family.name())
                 && !withNativeBuckets) {
             LOG.warn("The histogram " + family.name()

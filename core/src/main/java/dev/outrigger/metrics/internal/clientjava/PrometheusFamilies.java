@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -80,7 +81,7 @@ public final class PrometheusFamilies implements RegistryCalls.Registry {
                     .withHostName(given.getName());
             return new Family(
                     metadata,
-                    new DataPoints(metadata, snapshot.getDataPoints(), created, encodedLabels, nativeOnly),
+                    new DataPoints(metadata, snapshot.getDataPoints(), created, encodedLabels, nativeOnly, new AtomicBoolean()),
                     true);
         } catch (RuntimeException e) {
             return FailedFamily.unnamed(e);

@@ -14,7 +14,6 @@ import java.util.Arrays;
  */
 public final class Utf8Buffer {
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     private byte[] bytes;
     private int size;
@@ -56,21 +55,10 @@ public final class Utf8Buffer {
         put(text.bytes, from, to);
     }
 
-    /** Copies in steps of eight bytes, the last of which may overlap: most texts are so short that {@code System.arraycopy} takes longer. */
     private void put(byte[] text, int from, int to) {
         int length = to - from;
         ensureCapacity(length);
-        if (length < Long.BYTES) {
-            for (int i = 0; i < length; i++) {
-                bytes[size + i] = text[from + i];
-            }
-        } else {
-            int last = length - Long.BYTES;
-            for (int i = 0; i < last; i += Long.BYTES) {
-                LONGS.set(bytes, size + i, (long) LONGS.get(text, from + i));
-            }
-            LONGS.set(bytes, size + last, (long) LONGS.get(text, from + last));
-        }
+        System.arraycopy(text, from, bytes, size, length);
         size += length;
     }
 

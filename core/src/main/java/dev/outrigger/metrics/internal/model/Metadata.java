@@ -85,8 +85,12 @@ public record Metadata(
 
     /** Returns the suffix in the name of a sample, or null if the type has no samples with this name. */
     public @Nullable SampleSuffix suffixOf(String sampleName) {
-        int index = usedNames.indexOf(sampleName);
-        return index >= 0 && index < type.suffixes().size() ? type.suffixes().get(index) : null;
+        for (int i = 0; i < type.suffixes().size(); i++) {
+            if (usedNames.get(i).equals(sampleName)) {
+                return type.suffixes().get(i);
+            }
+        }
+        return null;
     }
 
     /** Returns the name of the samples with a suffix of the type. */
@@ -106,6 +110,11 @@ public record Metadata(
     /** Returns whether each series is one value. */
     public boolean hasSingleValues() {
         return !hasBuckets() && type != MetricType.SUMMARY && type != MetricType.STATE_SET;
+    }
+
+    /** Returns whether OpenMetrics has no rule for the values of this type. */
+    public boolean allowsAnyValue() {
+        return type == MetricType.GAUGE || type == MetricType.UNKNOWN;
     }
 
     public boolean hasBuckets() {

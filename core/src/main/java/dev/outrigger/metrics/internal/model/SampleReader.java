@@ -39,13 +39,18 @@ public abstract class SampleReader {
         return null;
     }
 
+    /** Returns whether the last sample is the first of its step. Otherwise it is of the same series as that one. */
+    public final boolean isAtStartOfStep() {
+        return position == 1;
+    }
+
     final boolean isAtEndOfStep() {
         return position == size;
     }
 
     /**
-     * Adds the next sample, or all samples of the next series, or none. If it throws an exception, the samples of this
-     * step are lost, and the next call must go on behind them.
+     * Adds the next sample, or none, or all of the next series with its buckets, quantiles or states first. If it throws
+     * an exception, the samples of this step are lost, and the next call must go on behind them.
      *
      * @return false if nothing was left
      */
@@ -78,9 +83,15 @@ public abstract class SampleReader {
 
     private Sample unused() {
         if (size == step.length) {
-            step = Arrays.copyOf(step, 2 * size);
-            Arrays.setAll(step, i -> i < size ? step[i] : new Sample());
+            grow();
         }
         return step[size++];
+    }
+
+    private void grow() {
+        step = Arrays.copyOf(step, 2 * size);
+        for (int i = size; i < step.length; i++) {
+            step[i] = new Sample();
+        }
     }
 }

@@ -24,6 +24,6 @@ public interface Samples {
         return false;
     }
 
-    /** Called when a scraper gets the samples, so that the source can warn if its native buckets are lost. */
+    /** Called after the samples are written, so that the source can warn if its native buckets are lost. */
     default void served(boolean withNativeBuckets) {}
 }

@@ -42,11 +42,9 @@ final class OpenMetricsCheck {
 
     /** Returns the valid samples among those with a wanted suffix, or nothing if the family cannot keep its type. */
     static Optional<Family> withItsType(Family family, int wanted, Consumer<Throwable> losses) {
-        // Reading a family twice makes a scrape half as slow again, so it is avoided where the result is known.
-        boolean anyValue = family.type() == MetricType.GAUGE || family.type() == MetricType.UNKNOWN;
-        if (anyValue
-                ? (family.content().suffixes() & SuffixSet.OTHER) == 0
-                : family.content().isValidOpenMetrics()) {
+        // To read a large family twice takes time, so it is avoided where the result is known.
+        boolean unrestricted = family.metadata().allowsAnyValue() && (family.content().suffixes() & SuffixSet.OTHER) == 0;
+        if (unrestricted || family.content().isValidOpenMetrics()) {
             return Optional.of(family.select(wanted));
         }
         OpenMetricsCheck check = new OpenMetricsCheck(family.metadata(), wanted);

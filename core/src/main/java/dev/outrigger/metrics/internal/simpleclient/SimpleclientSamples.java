@@ -18,37 +18,45 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A view of the samples of a family that simpleclient has collected. Immutable. */
+/** A view of the samples of a family that simpleclient has collected. Safe for any thread. */
 final class SimpleclientSamples implements Samples {
 
     private static final int PREFETCH_SAMPLES = 16;
 
-    private final MetricFamilySamples.Sample[] samples;
+    private final Metadata family;
+    private final List<MetricFamilySamples.Sample> samples;
 
-    /** Found once, since simpleclient has only whole names, and most formats read a family twice. */
-    private final @Nullable SampleSuffix[] suffixOfSample;
-
-    private final int occurring;
+    /**
+     * The suffixes that a reader has found, since simpleclient has only whole names and most families are read twice.
+     * Needs no lock: all threads store the same constants.
+     */
+    private final @Nullable SampleSuffix[] knownSuffixes;
 
     SimpleclientSamples(Metadata family, List<MetricFamilySamples.Sample> collected) {
-        this.samples = collected.toArray(new MetricFamilySamples.Sample[0]);
-        this.suffixOfSample = new @Nullable SampleSuffix[samples.length];
-        int found = 0;
-        for (int i = 0; i < samples.length; i++) {
-            suffixOfSample[i] = samples[i] == null ? null : family.suffixOf(samples[i].name);
-            found |= SuffixSet.of(suffixOfSample[i]);
-        }
-        this.occurring = found;
+        this.family = family;
+        this.samples = new ArrayList<>(collected);
+        this.knownSuffixes = new @Nullable SampleSuffix[samples.size()];
     }
 
     @Override
-    public int suffixes() {
-        return occurring;
+    public boolean isValidOpenMetrics() {
+        boolean valid = family.allowsAnyValue();
+        for (int i = 0; valid && i < samples.size(); i++) {
+            valid = suffixOf(i) != null;
+        }
+        return valid;
     }
 
     @Override
     public SampleReader read(int suffixes, Consumer<Throwable> losses) {
         return new Reader(suffixes, losses);
+    }
+
+    private @Nullable SampleSuffix suffixOf(int index) {
+        if (knownSuffixes[index] == null && samples.get(index) != null) {
+            knownSuffixes[index] = family.suffixOf(samples.get(index).name);
+        }
+        return knownSuffixes[index];
     }
 
     private static Exemplar exemplar(io.prometheus.client.exemplars.Exemplar exemplar) {
@@ -79,23 +87,22 @@ final class SimpleclientSamples implements Samples {
         Reader(int wanted, Consumer<Throwable> losses) {
             super(wanted, losses);
             this.wanted = wanted;
-            // The samples of a histogram series share their strings.
-            this.prefetched = SuffixSet.has(occurring, SampleSuffix.BUCKET) ? samples.length : 0;
+            this.prefetched = family.hasSingleValues() ? 0 : samples.size(); // The samples of a series share strings.
         }
 
         @Override
         protected boolean readStep() {
-            while (next < samples.length && !SuffixSet.has(wanted, suffixOfSample[next])) {
+            while (next < samples.size() && !SuffixSet.has(wanted, suffixOf(next))) {
                 next++;
             }
-            if (next == samples.length) {
+            if (next == samples.size()) {
                 return false;
             }
             if (next >= prefetched) {
                 prefetch();
             }
-            SampleSuffix suffix = suffixOfSample[next];
-            MetricFamilySamples.Sample given = samples[next++];
+            SampleSuffix suffix = suffixOf(next);
+            MetricFamilySamples.Sample given = samples.get(next++);
             Sample sample = add(suffix, labels.set(given.labelNames, given.labelValues), given.value);
             if (suffix == null) {
                 sample.otherName = Names.checkMetric(given.name);
@@ -113,10 +120,10 @@ final class SimpleclientSamples implements Samples {
          * heap, and writing them is limited by memory latency; here the processor loads many of them in parallel.
          */
         private void prefetch() {
-            prefetched = Math.min(next + PREFETCH_SAMPLES, samples.length); // First, to go on after a null.
+            prefetched = Math.min(next + PREFETCH_SAMPLES, samples.size()); // First, to go on after a null.
             int characters = 0;
             for (int i = next; i < prefetched; i++) {
-                List<String> values = samples[i].labelValues;
+                List<String> values = samples.get(i).labelValues;
                 for (int j = 0; j < values.size(); j++) {
                     characters += values.get(j).length();
                 }

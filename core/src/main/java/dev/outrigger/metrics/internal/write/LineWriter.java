@@ -1,5 +1,7 @@
 package dev.outrigger.metrics.internal.write;
 
+import dev.outrigger.metrics.internal.model.FixedLabels;
+import dev.outrigger.metrics.internal.model.LabelSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.metrics.SampleSuffix;
@@ -31,6 +33,9 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
     /** The encoded names of the samples, by their suffix. */
     private final byte[][] names = new byte[SUFFIXES][];
 
+    /** The text before the last label of a line. The buckets of a series share it, so it is encoded once. */
+    private final Utf8Buffer sharedStart = new Utf8Buffer(0);
+
     private boolean begun;
 
     LineWriter(Family family, boolean utf8Names, Consumer<Throwable> losses) {
@@ -57,6 +62,9 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
                 begun = true;
                 writeComments(out);
             }
+            if (samples.isAtStartOfStep()) {
+ sharedStart.clear();
+}
             writeLine(out, sample);
         }
         return false;
@@ -73,9 +81,10 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
         byte[] name = sample.suffix == null ? family.nameOf(sample).getBytes(UTF_8) : nameWith(sample.suffix);
         if (utf8Names) {
             writeUtf8Series(out, name, sample);
+        } else if (sample.lastLabel == null) {
+            writeSeries(out, name, sample.labels);
         } else {
-            out.put(name);
-            writeLabels(out, sample);
+            writeSeries(out, name, sample.labels, sample.lastLabel);
         }
         out.put(' ');
         if (sample.largeValue == 0) {
@@ -89,21 +98,27 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
         out.put('\n');
     }
 
-    private static void writeLabels(Utf8Buffer out, Sample sample) {
-        char separator = '{';
-        if (sample.labels.size() > 0) {
-            out.put(separator);
-            sample.labels.writeTo(out);
-            separator = ',';
-        }
-        if (sample.lastLabel != null) {
-            out.put(separator);
-            sample.lastLabel.writeTo(out);
-            separator = ',';
-        }
-        if (separator == ',') {
+    private static void writeSeries(Utf8Buffer out, byte[] name, LabelSet labels) {
+        out.put(name);
+        if (labels.size() > 0) {
+            out.put('{');
+            labels.writeTo(out);
             out.put('}');
         }
+    }
+
+    private void writeSeries(Utf8Buffer out, byte[] name, LabelSet labels, FixedLabels lastLabel) {
+        if (sharedStart.size() == 0) {
+            sharedStart.put(name);
+            sharedStart.put('{');
+            if (labels.size() > 0) {
+                labels.writeTo(sharedStart);
+                sharedStart.put(',');
+            }
+        }
+        out.put(sharedStart, 0, sharedStart.size());
+        lastLabel.writeTo(out);
+        out.put('}');
     }
 
     /**
