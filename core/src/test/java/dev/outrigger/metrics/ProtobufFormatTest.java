@@ -57,6 +57,25 @@ class ProtobufFormatTest {
     }
 
     @Test
+    void aFamilyWithManySeriesIsOneMessage() throws IOException {
+        Gauge rows = Gauge.builder().name("rows").help("R.").labelNames("table").register(registry);
+        Histogram sizes = Histogram.builder()
+                .name("sizes")
+                .help("S.")
+                .labelNames("table")
+                .classicOnly()
+                .register(registry);
+        for (int i = 0; i < 1_000; i++) {
+            rows.labelValues("t" + i).set(i);
+            sizes.labelValues("t" + i).observe(i);
+        }
+        ByteArrayOutputStream theirs = new ByteArrayOutputStream();
+        new PrometheusProtobufWriter().write(theirs, registry.scrape());
+
+        assertThat(protobuf(PrometheusSource.of(registry, false))).endsWith(theirs.toByteArray());
+    }
+
+    @Test
     void mergedHistogramsKeepTheirNativeBuckets() throws Exception {
         PrometheusRegistry other = new PrometheusRegistry();
         nativeHistogram(registry, "a");

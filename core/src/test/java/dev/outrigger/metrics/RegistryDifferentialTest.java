@@ -80,6 +80,33 @@ class RegistryDifferentialTest {
         assertThat(String.join("", differences)).isEmpty();
     }
 
+    @Test
+    void aHostThatWrapsTheFamiliesOfARegistryGetsAllTheirSamples() {
+        for (int seed = 0; seed < REGISTRIES; seed++) {
+            for (MetricFamily family : SimpleclientSource.of(new OddRegistries(seed).simpleclient())
+                    .collect()) {
+                MetricFamily wrapped = MetricFamily.of(family.type(), family.name(), family.help(), family::samples);
+                assertThat(series(wrapped)).as("seed %d", seed).hasSameSizeAs(series(family));
+            }
+        }
+    }
+
+    @Test
+    void theSizeOfChunksDoesNotChangeWhatIsRepaired() {
+        for (int seed = 0; seed < REGISTRIES; seed++) {
+            MetricsSource source = SimpleclientSource.of(new OddRegistries(seed).simpleclient());
+            MetricsSnapshot ours = MetricsCollector.of("x", List.of(source)).collect();
+            assertThat(MetricsRenderer.lineByLine(ours, ExpositionFormat.OPENMETRICS_1_0_0))
+                    .isEqualTo(MetricsRenderer.bytes(ours, ExpositionFormat.OPENMETRICS_1_0_0));
+        }
+    }
+
+    private static List<String> series(MetricFamily family) {
+        MetricsSnapshot collected = MetricsCollector.of("x", List.of(MetricsSource.of("s", List.of(family))))
+                .collect();
+        return ScrapedSeries.ofText(MetricsRenderer.bytes(collected, ExpositionFormat.TEXT_0_0_4));
+    }
+
     private void compareAll(int seed, MetricsSource source, byte[] theirs) {
         List<String> expected = ScrapedSeries.ofText(theirs, RegistryDifferentialTest::validLabelName);
         MetricsSnapshot ours = MetricsCollector.of("x", List.of(source)).collect();

@@ -34,6 +34,10 @@ public final class MetricsRenderer {
         return readAll(collected.render(format, NameFilter.everything()));
     }
 
+    public static byte[] lineByLine(MetricsSnapshot collected, ExpositionFormat format) {
+        return readAll(collected.render(format, NameFilter.everything(), 1));
+    }
+
     public static byte[] readAll(Exposition exposition) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (Optional<ByteBuffer> chunk = exposition.next(); chunk.isPresent(); chunk = exposition.next()) {
