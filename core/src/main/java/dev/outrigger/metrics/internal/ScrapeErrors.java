@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import javax.management.RuntimeErrorException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class ScrapeErrors {
 
     private static final Log LOG = Log.of("outrigger.metrics");
+
+    private static final String OUT_OF_MEMORY =
+            ", because the JVM is out of memory. Give it more, or serve fewer series";
 
     /** A source may lose any number of families, with new names at each scrape. So it has a limited number of errors in memory. */
     private static final int MAX_REMEMBERED = 10_000;
@@ -68,11 +72,15 @@ final class ScrapeErrors {
     void recordFailure(Failure failure, Throwable cause) {
         SourceErrors errors = sources.get(failure.source());
         if (errors != null && errors.fail(failure)) {
+            // An MBean server wraps the error of a getter.
+            boolean memory = cause instanceof OutOfMemoryError
+                    || (cause instanceof RuntimeErrorException wrapper
+                            && wrapper.getTargetError() instanceof OutOfMemoryError);
             LogEntry.warn(LOG)
                     .with("source", failure.source())
                     .with("subject", failure.subject())
                     .cause(cause)
-                    .log(failure.name() + ": " + failure.stage().message);
+                    .log(failure.name() + ": " + failure.stage().message + (memory ? OUT_OF_MEMORY : ""));
         }
     }
 

@@ -40,7 +40,12 @@ final class ExpositionBody implements BodyStream {
         if (current == null) {
             throw ABORTED.asException();
         }
-        return current.next();
+        try {
+            return current.next();
+        } catch (OutOfMemoryError e) {
+            abort();
+            throw open.memory.report(e);
+        }
     }
 
     void abort() {

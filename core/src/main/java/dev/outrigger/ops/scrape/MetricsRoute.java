@@ -1,6 +1,5 @@
 package dev.outrigger.ops.scrape;
 
-import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
@@ -9,6 +8,7 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
+import dev.outrigger.http.internal.NonBlockingHandler;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.MetricsFeature;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * shortly before the scraper's timeout is left out. A small exposition is sent
  * with its length, a large one piece by piece as the scraper reads it. HEAD calls no source.
  */
-public final class MetricsRoute implements Handler {
+public final class MetricsRoute implements NonBlockingHandler {
 
     private static final Log LOG = Log.of("outrigger.metrics");
 
@@ -55,7 +55,8 @@ public final class MetricsRoute implements Handler {
     private final SharedCollector collector;
     private final EventLoopScheduler timer;
     private final Set<MetricsFeature> features;
-    private final OpenExpositions openExpositions = new OpenExpositions();
+    private final MemoryWarning memory = new MemoryWarning();
+    private final OpenExpositions openExpositions = new OpenExpositions(memory);
     private volatile @Nullable AcceptedFormat latestFormat;
 
     /** Whether the latest scrape has timed out. */
@@ -103,20 +104,24 @@ public final class MetricsRoute implements Handler {
             request.notes().periodic(); // The status page asks for a few metrics every five seconds.
         }
         CompletableFuture<Response> response = new CompletableFuture<>();
+        CompletableFuture<MetricsSnapshot> collection = new CompletableFuture<>();
+        Timer deadline = timer.schedule(() -> timeOut(response), scrape.timeToRespond());
+        Runnable cancel = () -> {
+            deadline.cancel();
+            response.cancel(false);
+            collection.cancel(false);
+        };
         try {
-            CompletableFuture<MetricsSnapshot> collection = collector.collect(scrape.filter(), scrape.timeToCollect());
-            Timer deadline = timer.schedule(() -> timeOut(response), scrape.timeToRespond());
+            // Before the collection starts: if it had ended already, the event loop would write the metrics.
             collection.whenComplete((collected, failure) -> {
                 complete(response, scrape, collected, failure);
                 deadline.cancel();
             });
-            return Response.async(response, () -> {
-                deadline.cancel();
-                response.cancel(false);
-                collection.cancel(false);
-            });
+            collector.collect(scrape.filter(), scrape.timeToCollect(), collection);
+            return Response.async(response, cancel);
         } catch (RejectedExecutionException | OutOfMemoryError e) { // The process may have no thread left.
-            throw LANE_FULL.asException();
+            cancel.run();
+            throw e instanceof OutOfMemoryError lack ? memory.report(lack) : LANE_FULL.asException();
         }
     }
 
@@ -125,7 +130,7 @@ public final class MetricsRoute implements Handler {
         if (response.completeExceptionally(TOO_SLOW.asException()) && !late) {
             late = true;
             LOG.warn("The metrics could not be written in time, so /metrics answers 503. Raise scrape_timeout, or look"
-                    + " for pauses of the JVM, a lack of CPU or threads, and routes that block the lane SCRAPE");
+                    + " for pauses of the JVM, a lack of heap, CPU or threads, and routes that block the lane SCRAPE");
         }
     }
 
@@ -135,6 +140,9 @@ public final class MetricsRoute implements Handler {
             ScrapeRequest scrape,
             @Nullable MetricsSnapshot collected,
             @Nullable Throwable failure) {
+        if (failure instanceof OutOfMemoryError lack) {
+            response.completeExceptionally(memory.report(lack));
+        }
         if (response.isDone()) {
             return;
         }
@@ -149,7 +157,9 @@ public final class MetricsRoute implements Handler {
             } else if (rendered instanceof StreamResponse unwanted) {
                 unwanted.body().close();
             }
-        } catch (Exception e) {
+        } catch (OutOfMemoryError e) {
+            response.completeExceptionally(memory.report(e));
+        } catch (Throwable e) { // Nobody else sees what is thrown here.
             response.completeExceptionally(e);
         }
     }

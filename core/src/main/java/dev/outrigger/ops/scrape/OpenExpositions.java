@@ -25,6 +25,12 @@ final class OpenExpositions {
 
     private final Map<MetricsSnapshot, Set<ExpositionBody>> bodies = new LinkedHashMap<>();
 
+    final MemoryWarning memory;
+
+    OpenExpositions(MemoryWarning memory) {
+        this.memory = memory;
+    }
+
     /** Returns whether the latest exposition was small, so that the next one probably is. */
     boolean isLatestSmall() {
         return latestSmall;
@@ -36,6 +42,9 @@ final class OpenExpositions {
             latestSmall = false;
         } else if (ended) {
             latestSmall = true;
+        }
+        if (ended) {
+            memory.scrapeCompleted();
         }
     }
 

@@ -10,10 +10,11 @@ import dev.outrigger.metrics.internal.Exposition;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsSnapshot;
 import dev.outrigger.metrics.internal.model.NameFilter;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
@@ -103,20 +104,23 @@ record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, D
         Optional<ByteBuffer> first = exposition.next();
         boolean compressed = gzip && first.map(ByteBuffer::remaining).orElse(0) >= MIN_GZIP_BYTES;
         ExpositionBody plain = new ExpositionBody(exposition, first, open);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        List<byte[]> pieces = new ArrayList<>();
+        int length = 0;
         try (BodyStream body = compressed ? new GzipBody(plain) : plain) {
             for (Optional<ByteBuffer> piece = body.next(); piece.isPresent(); piece = body.next()) {
                 if (!open.isLatestSmall()) {
                     return Optional.empty();
                 }
-                bytes.write(
-                        piece.get().array(),
-                        piece.get().arrayOffset() + piece.get().position(),
-                        piece.get().remaining());
+                byte[] copy = new byte[piece.get().remaining()];
+                piece.get().get(copy);
+                pieces.add(copy);
+                length += copy.length;
             }
         }
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        pieces.forEach(bytes::put);
         CompleteResponse response =
-                Response.of(OK, format.contentType(), bytes.toByteArray()).withHeader("Vary", VARY);
+                Response.of(OK, format.contentType(), bytes.array()).withHeader("Vary", VARY);
         return Optional.of(compressed ? response.withHeader("Content-Encoding", "gzip") : response);
     }
 

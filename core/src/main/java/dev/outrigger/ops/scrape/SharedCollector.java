@@ -42,24 +42,23 @@ final class SharedCollector {
      * Joins the current collection, or starts one.
      *
      * @param wait how long the scrape waits for the host
-     * @return completes on a thread of the lane; cancel it if nobody needs it any more
+     * @param snapshot is completed on a thread of the lane; cancel it if nobody needs it any more
      * @throws RejectedExecutionException if a new collection is needed and the lane is closed
      */
-    CompletableFuture<MetricsSnapshot> collect(NameFilter filter, Duration wait) {
-        Waiter waiter = new Waiter(new CompletableFuture<>(), wait.toNanos());
+    void collect(NameFilter filter, Duration wait, CompletableFuture<MetricsSnapshot> snapshot) {
+        Waiter waiter = new Waiter(snapshot, wait.toNanos());
         Shared started;
         synchronized (this) {
             if (current != null && current.age() < Math.min(waiter.waitNanos, current.longestWait)) {
                 current.run.select(filter, wait);
                 current.add(waiter);
-                return waiter.snapshot;
+                return;
             }
             started = new Shared(collector.begin(filter, wait, nanoTime));
             started.add(waiter);
             current = started;
         }
         started.start();
-        return waiter.snapshot;
     }
 
     private record Waiter(CompletableFuture<MetricsSnapshot> snapshot, long waitNanos) {}

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import ch.qos.logback.classic.Level;
 import dev.outrigger.health.internal.ManualClock;
 import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.CompleteResponse;
@@ -12,11 +13,17 @@ import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
+import dev.outrigger.log.LogCapture;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.internal.MetricsCollector;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.RecordedSamples;
+import dev.outrigger.metrics.internal.model.SampleReader;
+import dev.outrigger.metrics.internal.model.Samples;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.ManualScheduler;
 import java.io.ByteArrayInputStream;
@@ -35,13 +42,18 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class MetricsRouteTest {
 
     private static final MetricFamily SMALL = MetricFamily.gauge("small", "Small.", () -> 1);
+
+    @RegisterExtension
+    final LogCapture log = LogCapture.of("outrigger.metrics", Level.WARN);
 
     private final ManualClock clock = new ManualClock();
     private final ManualScheduler timer = new ManualScheduler(clock);
@@ -206,6 +218,65 @@ class MetricsRouteTest {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> route.handler().handle(FakeScrapeRequest.get()))
                 .satisfies(e -> assertThat(e.problem().headers()).contains(new HeaderField("Retry-After", "1")));
+    }
+
+    @Test
+    void aLackOfMemoryWhileWritingIsAnsweredAtOnceAndLoggedOnceAsThat() {
+        Route route = route(withoutMemoryAtItsEnd());
+
+        for (int i = 0; i < 3; i++) {
+            assertThatExceptionOfType(CompletionException.class)
+                    .isThrownBy(() -> answer(route, FakeScrapeRequest.get()))
+                    .withMessageContaining("too little memory");
+        }
+        assertThat(log.lines())
+                .singleElement()
+                .asString()
+                .contains("out of memory (Java heap space)")
+                .doesNotContain("scrape_timeout");
+    }
+
+    @Test
+    void aLackOfMemoryAfterTheFirstPieceIsLoggedAsThat() throws Exception {
+        Response response = answer(route(many(100_000), withoutMemoryAtItsEnd()), FakeScrapeRequest.get());
+
+        assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> drained(response));
+        assertThat(log.lines()).singleElement().asString().contains("out of memory (Java heap space)");
+    }
+
+    @Test
+    void aFamilyThatFindsNoMemoryCostsOnlyItselfAndIsLoggedAsThat() throws Exception {
+        MetricFamily collecting = MetricFamily.gauge("collecting", "", () -> {
+            throw new OutOfMemoryError();
+        });
+        MetricFamily repairing = family((suffixes, losses) -> {
+            throw new OutOfMemoryError();
+        });
+
+        byte[] body = complete(answer(route(collecting, repairing, SMALL), FakeScrapeRequest.get()))
+                .body();
+
+        assertThat(new String(body, StandardCharsets.UTF_8)).endsWith("\nsmall 1\n");
+        assertThat(log.lines()).hasSize(2).allMatch(line -> line.contains("out of memory"));
+    }
+
+    /** Stands for an error that belongs to no family, such as that of a buffer that cannot grow. */
+    private static MetricFamily withoutMemoryAtItsEnd() {
+        return family(new Samples() {
+            @Override
+            public SampleReader read(int suffixes, Consumer<Throwable> losses) {
+                return new RecordedSamples(MetricType.GAUGE, 0).read(suffixes, losses);
+            }
+
+            @Override
+            public void served(boolean withNativeBuckets) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        });
+    }
+
+    private static MetricFamily family(Samples samples) {
+        return new Family(Metadata.of("large", MetricType.GAUGE, "", ""), samples, false);
     }
 
     private Route route(MetricFamily... families) {

@@ -111,7 +111,7 @@ final class DataPointReader extends SampleReader {
         }
         for (int i = 0; i < count; i++) {
             Labels each = prefetchedLabels[i];
- found += each.size() == 0 || each.getValue(each.size() - 1) == null ? 0 : 1;
+            found += each.size() == 0 || each.getValue(each.size() - 1) == null ? 0 : 1;
         }
         prefetchedValues = found;
     }

@@ -30,7 +30,8 @@ record DataPoints(
         List<? extends DataPointSnapshot> points,
         boolean created,
         Map<String, EncodedLabels> encodedLabels,
-        Set<String> nativeOnly, AtomicBoolean lacksClassicBuckets)
+        Set<String> nativeOnly,
+        AtomicBoolean lacksClassicBuckets)
         implements Samples {
 
     private static final Log LOG = Log.of("outrigger.metrics");
@@ -54,7 +55,8 @@ record DataPoints(
     /** Does not warn after a scraper has got the buckets, since text is then for people with {@code curl}. */
     @Override
     public void served(boolean withNativeBuckets) {
-        if (lacksClassicBuckets.get() && nativeOnly.size() < MAX_WARNINGS
+        if (lacksClassicBuckets.get()
+                && nativeOnly.size() < MAX_WARNINGS
                 && nativeOnly.add(family.name())
                 && !withNativeBuckets) {
             LOG.warn("The histogram " + family.name()

@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /** Collects the families of a registry of client_java 1.x. Safe for use by any thread. */
@@ -53,9 +53,9 @@ public final class PrometheusFamilies implements RegistryCalls.Registry {
     }
 
     @Override
-    public Optional<List<HostCall<Collected>>> collectors() {
+    public Optional<HostCall<Collected>> collectors() {
         return registry instanceof ListingRegistry listing
-                ? Optional.of(listing.calls(this::families))
+                ? Optional.of(HostCall.of("", "", () -> HostCall.Result.continuedBy(listing.calls(this::families))))
                 : Optional.empty();
     }
 
@@ -81,7 +81,13 @@ public final class PrometheusFamilies implements RegistryCalls.Registry {
                     .withHostName(given.getName());
             return new Family(
                     metadata,
-                    new DataPoints(metadata, snapshot.getDataPoints(), created, encodedLabels, nativeOnly, new AtomicBoolean()),
+                    new DataPoints(
+                            metadata,
+                            snapshot.getDataPoints(),
+                            created,
+                            encodedLabels,
+                            nativeOnly,
+                            new AtomicBoolean()),
                     true);
         } catch (RuntimeException e) {
             return FailedFamily.unnamed(e);

@@ -23,8 +23,7 @@ final class CallNode<T> {
     List<T> values;
 
     /** Read only after {@link #running} is null again. */
-    @Nullable
-    Throwable failure;
+    volatile @Nullable Throwable failure;
 
     boolean selected = true;
     long startNanos;

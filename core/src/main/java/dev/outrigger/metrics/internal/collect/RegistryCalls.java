@@ -52,8 +52,8 @@ public final class RegistryCalls extends SourceCalls<Collected> {
         /** Collects the families with a name that a filter accepts. */
         List<Collected> collect(Predicate<String> names);
 
-        /** Returns a call for each collector, if the registry tells them. Runs no code of the host. */
-        default Optional<List<HostCall<Collected>>> collectors() {
+        /** Returns a call that leads to one for each collector, if the registry tells them. */
+        default Optional<HostCall<Collected>> collectors() {
             return Optional.empty();
         }
 
@@ -63,7 +63,7 @@ public final class RegistryCalls extends SourceCalls<Collected> {
 
     @Override
     protected List<HostCall<Collected>> first() {
-        return registry.collectors().orElseGet(() -> {
+        return registry.collectors().map(List::of).orElseGet(() -> {
             List<HostCall<Collected>> calls = new ArrayList<>();
             Set<String> excluded = new HashSet<>();
             for (Part part : suspects) {

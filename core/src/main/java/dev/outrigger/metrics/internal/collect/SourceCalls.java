@@ -15,7 +15,7 @@ public abstract class SourceCalls<T> {
 
     private final RunningCalls running = new RunningCalls();
 
-    /** Returns the calls with which a collection starts. */
+    /** Returns the calls with which a collection starts. They are few, since the event loop asks for them. */
     protected abstract List<? extends HostCall<T>> first();
 
     /** Makes families of the values, which are in the order of the calls. Writing these families runs no code of the host. */

@@ -80,8 +80,11 @@ final class SourceRun<T> {
                 result = node.call.run();
             } catch (Throwable e) { // The host's code: even an Error must only cost this call.
                 node.failure = e;
-            } finally {
+            }
+            try {
                 end(node, result);
+            } catch (OutOfMemoryError e) { // Otherwise the log would blame the timeout for the missing values.
+                node.failure = e;
             }
         }
     }
@@ -117,9 +120,7 @@ final class SourceRun<T> {
     /** Returns whether waiting cannot bring more values. */
     boolean isFinished() {
         synchronized (running) {
-            return !hasWork()
-                    && active.stream().allMatch(CallNode::isObsolete)
-                    && blocked.stream().allMatch(CallNode::isObsolete);
+            return !hasWork() && areObsolete(active) && areObsolete(blocked);
         }
     }
 
@@ -156,6 +157,10 @@ final class SourceRun<T> {
             deferred.clear();
             unselected.clear();
         }
+    }
+
+    private boolean areObsolete(List<CallNode<T>> nodes) {
+        return nodes.isEmpty() || nodes.stream().allMatch(CallNode::isObsolete);
     }
 
     private boolean hasWork() {

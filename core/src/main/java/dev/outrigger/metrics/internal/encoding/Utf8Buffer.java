@@ -1,9 +1,6 @@
 package dev.outrigger.metrics.internal.encoding;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -13,7 +10,6 @@ import java.util.Arrays;
  * <p>For one thread at a time.
  */
 public final class Utf8Buffer {
-
 
     private byte[] bytes;
     private int size;

@@ -13,6 +13,9 @@ import java.util.Set;
  */
 public record NameFilter(Set<String> names) {
 
+    /** Limits the work of the event loop if many scrapers share a collection. */
+    private static final int MAX_JOINED = 1_000;
+
     /** Returns a filter that selects everything. */
     public static NameFilter everything() {
         return new NameFilter(Set.of());
@@ -23,9 +26,9 @@ public record NameFilter(Set<String> names) {
         return new NameFilter(Set.copyOf(names));
     }
 
-    /** Returns a filter that selects what this one or another one does. */
+    /** Returns a filter that selects at least what this one or another one does. */
     public NameFilter or(NameFilter other) {
-        if (names.isEmpty() || other.names.isEmpty()) {
+        if (names.isEmpty() || other.names.isEmpty() || names.size() > MAX_JOINED) {
             return everything();
         }
         Set<String> both = new HashSet<>(names);

@@ -43,7 +43,8 @@ final class OpenMetricsCheck {
     /** Returns the valid samples among those with a wanted suffix, or nothing if the family cannot keep its type. */
     static Optional<Family> withItsType(Family family, int wanted, Consumer<Throwable> losses) {
         // To read a large family twice takes time, so it is avoided where the result is known.
-        boolean unrestricted = family.metadata().allowsAnyValue() && (family.content().suffixes() & SuffixSet.OTHER) == 0;
+        boolean unrestricted =
+                family.metadata().allowsAnyValue() && (family.content().suffixes() & SuffixSet.OTHER) == 0;
         if (unrestricted || family.content().isValidOpenMetrics()) {
             return Optional.of(family.select(wanted));
         }

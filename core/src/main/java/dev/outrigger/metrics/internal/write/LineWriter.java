@@ -1,12 +1,12 @@
 package dev.outrigger.metrics.internal.write;
 
-import dev.outrigger.metrics.internal.model.FixedLabels;
-import dev.outrigger.metrics.internal.model.LabelSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.encoding.Utf8Buffer;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FixedLabels;
+import dev.outrigger.metrics.internal.model.LabelSet;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.Names;
 import dev.outrigger.metrics.internal.model.Sample;
@@ -63,8 +63,8 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
                 writeComments(out);
             }
             if (samples.isAtStartOfStep()) {
- sharedStart.clear();
-}
+                sharedStart.clear();
+            }
             writeLine(out, sample);
         }
         return false;

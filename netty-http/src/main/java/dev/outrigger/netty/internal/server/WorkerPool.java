@@ -68,9 +68,14 @@ public final class WorkerPool implements LaneExecutor {
         return Thread.currentThread() instanceof Worker worker && worker.pool() == this;
     }
 
+    /** Returns whether too many requests wait for a thread. */
+    boolean isFull() {
+        return executor.getQueue().size() >= maxQueued;
+    }
+
     /** Runs the handler of a new request. Returns false if the lane is full or closed, or the process has no thread left. */
     boolean tryExecute(Runnable task) {
-        if (executor.getQueue().size() >= maxQueued) {
+        if (isFull()) {
             return false;
         }
         try {

@@ -9,6 +9,7 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.internal.NonBlockingHandler;
 import dev.outrigger.netty.internal.http1.RequestIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,8 @@ final class HandlerInvokerTest {
             Route.get("/ops").lane(Lane.OPS).handledBy(r -> handler.get().handle(r)),
             Route.get("/scrape").lane(Lane.SCRAPE).handledBy(r -> handler.get().handle(r)),
             Route.writing(Method.PUT, "/write").handledBy(r -> handler.get().handle(r)),
+            Route.get("/thread-non-blocking").lane(Lane.OPS).handledBy((NonBlockingHandler)
+                    HandlerInvokerTest::threadName),
             Route.get("/thread-loop").lane(Lane.LOOP).handledBy(HandlerInvokerTest::threadName),
             Route.get("/thread-ops").lane(Lane.OPS).handledBy(HandlerInvokerTest::threadName),
             Route.get("/thread-scrape").lane(Lane.SCRAPE).handledBy(HandlerInvokerTest::threadName));
@@ -64,6 +67,11 @@ final class HandlerInvokerTest {
     }
 
     @Test
+    void aHandlerThatOnlyHandsItsWorkOnRunsOnTheEventLoop() {
+        assertThat(server.exchange(get("/thread-non-blocking"))).contains("\r\n\r\noutrigger-loop");
+    }
+
+    @Test
     void aFullLaneAnswers503AndDelaysNothingElse() {
         handler.set(r -> {
             handled.incrementAndGet();
@@ -87,6 +95,7 @@ final class HandlerInvokerTest {
                         "r-1"));
         assertThat(server.exchange(TestServer.LAST_PING)).isEqualTo(ExpectedResponses.LAST_PONG);
         assertThat(server.exchange(get("/thread-scrape"))).contains("outrigger-scrape-");
+        assertThat(server.exchange(get("/thread-non-blocking"))).startsWith("HTTP/1.1 503 ");
 
         held.countDown();
         for (RawClient client : clients) {

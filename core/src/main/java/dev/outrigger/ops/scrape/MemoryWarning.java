@@ -1,0 +1,30 @@
+package dev.outrigger.ops.scrape;
+
+import dev.outrigger.http.Problem;
+import dev.outrigger.http.ProblemException;
+import dev.outrigger.log.Log;
+
+/** Logs that scrapes fail for lack of memory, once until one is complete again. Safe for any thread. */
+final class MemoryWarning {
+
+    private static final Log LOG = Log.of("outrigger.metrics");
+    private static final Problem NO_MEMORY = Problem.busy("The node has too little memory for the scrape", 1);
+
+    private volatile boolean logged;
+
+    /** Returns the exception that ends the scrape. */
+    ProblemException report(OutOfMemoryError error) {
+        if (!logged) {
+            LOG.warn(
+                    "A scrape failed, because the JVM is out of memory (" + error.getMessage()
+                            + "). Give the JVM more of what it lacks, or serve fewer series",
+                    error);
+            logged = true; // Only now, since the warning needs memory too.
+        }
+        return NO_MEMORY.asException();
+    }
+
+    void scrapeCompleted() {
+        logged = false;
+    }
+}
