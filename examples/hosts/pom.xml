@@ -21,6 +21,7 @@
         <module>cassandra</module>
         <module>spring-boot-3</module>
         <module>spring-boot-4</module>
+        <module>tomcat</module>
         <module>listeners</module>
         <module>registries</module>
         <module>engines</module>

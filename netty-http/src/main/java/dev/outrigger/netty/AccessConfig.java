@@ -12,6 +12,7 @@ import dev.outrigger.http.internal.TrustedProxies;
 import dev.outrigger.log.Log;
 import dev.outrigger.netty.internal.dispatch.AccessControl;
 import dev.outrigger.netty.internal.dispatch.AuthPolicy;
+import dev.outrigger.netty.internal.server.NettyThread;
 import dev.outrigger.netty.internal.tls.TlsSource;
 import dev.outrigger.openapi.SecurityRequirements;
 import java.time.InstantSource;
@@ -141,7 +142,9 @@ final class AccessConfig {
             throw new IllegalArgumentException("tls: trustClients() (expected: auth() with CertificateAuth, or"
                     + " requireClientCertificate(), since nothing else uses the certificates)");
         }
-        return settings.isPresent() ? Optional.of(settings.get().open(clock)) : Optional.empty();
+        return settings.isPresent()
+                ? Optional.of(NettyThread.call(() -> settings.get().open(clock)))
+                : Optional.empty();
     }
 
     /** Returns the files of the authenticator and of TLS, which are read again when they change. */

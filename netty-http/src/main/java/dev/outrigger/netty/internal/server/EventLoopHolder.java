@@ -26,7 +26,7 @@ public record EventLoopHolder(
     /**
      * Uses one event loop of the host's group.
      *
-     * @throws SidecarStartException if the group is shut down, or is neither for epoll nor for NIO
+     * @throws SidecarStartException if the group is shut down, is neither for epoll nor for NIO, or the caller is that event loop
      */
     public static EventLoopHolder shared(EventLoopGroup group) {
         if (group.isShuttingDown()) {
@@ -34,7 +34,14 @@ public record EventLoopHolder(
                     + group.getClass().getSimpleName() + " runs until the sidecar is closed)");
         }
         EventLoop loop = group.next();
-        return new EventLoopHolder(EventTransport.of(loop), Optional.empty(), loop, List.of());
+        if (loop.inEventLoop()) {
+            throw new SidecarStartException(
+                    "event loops: start() is called on one of them (expected: another thread, since it waits for them)");
+        }
+        EventTransport transport = NettyThread.call(() -> EventTransport.of(loop));
+        // The first task starts the thread of the loop, which must not inherit from ours that it is a daemon.
+        loop.execute(() -> {});
+        return new EventLoopHolder(transport, Optional.empty(), loop, List.of());
     }
 
     private static ThreadFactory threadFactory(List<Thread> threads) {

@@ -56,6 +56,11 @@ public final class SidecarServer {
      */
     public static SidecarServer bind(
             List<ListenerConfig> listenerConfigs, ListenerChannel first, LongPredicate healthTick) {
+        return NettyThread.call(() -> bindAll(listenerConfigs, first, healthTick));
+    }
+
+    private static SidecarServer bindAll(
+            List<ListenerConfig> listenerConfigs, ListenerChannel first, LongPredicate healthTick) {
         List<HttpListener> listeners = new ArrayList<>();
         EventLoopHolder eventLoopHolder = first.eventLoopHolder();
         EventLoop eventLoop = eventLoopHolder.eventLoop();
@@ -144,6 +149,10 @@ public final class SidecarServer {
     public void close(Duration timeout) {
         drain();
         awaitBusyConnections(timeout);
+        NettyThread.close(this::closeAll);
+    }
+
+    private void closeAll() {
         listeners.forEach(HttpListener::stopAccepting);
         boolean closed = runOnEventLoop(CLOSE_TIMEOUT, () -> {
             ticker.stop();
