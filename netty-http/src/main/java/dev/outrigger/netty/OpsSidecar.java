@@ -163,6 +163,8 @@ public final class OpsSidecar implements AutoCloseable {
      * the host's shutdown hooks; waits up to 5 s for requests in flight; closes the port; and waits up to 2 s for the log.
      * A second call waits for the first, at most 10 s longer than its own delay, except in a shutdown hook. An interrupt of the caller ends the delay early, and has no other effect.
      *
+     * <p>There is no delay if neither {@code /ready} nor {@code /health/quick} has ever been 200.
+     *
      * <p>A handler must not wait for the end of its own request. There, and elsewhere on the event loop, this returns at once, and a thread
      * {@code outrigger-close} does the work.
      *
@@ -185,10 +187,7 @@ public final class OpsSidecar implements AutoCloseable {
             }
             return;
         }
-        attempt(this::drain);
-        attempt(() -> LOG.info(
-                "{}: the sidecar drains for {} ms", parts.context.nodeId(), TimeUnit.MILLISECONDS.convert(delay)));
-        boolean interrupted = sleepUntilInterrupted(delay);
+        boolean interrupted = drainFor(delay);
         attempt(() -> parts.cluster.close(IN_FLIGHT_TIMEOUT));
         runShutdownHooks();
         attempt(() -> parts.server.close(IN_FLIGHT_TIMEOUT));
@@ -202,6 +201,18 @@ public final class OpsSidecar implements AutoCloseable {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Drains, and gives load balancers time to notice. Returns whether the thread was interrupted, and clears that flag. */
+    private boolean drainFor(Duration delay) {
+        attempt(this::drain);
+        if (!parts.health.mayHaveTraffic()) {
+            attempt(() -> LOG.info("{}: the sidecar skips the drain delay, since the node was never ready", parts.context.nodeId()));
+            return Thread.interrupted();
+        }
+        attempt(() -> LOG.info(
+                "{}: the sidecar drains for {} ms", parts.context.nodeId(), TimeUnit.MILLISECONDS.convert(delay)));
+        return sleepUntilInterrupted(delay);
     }
 
     /** Runs one step of closing. If it fails, for lack of memory for example, the other parts are closed anyway. */

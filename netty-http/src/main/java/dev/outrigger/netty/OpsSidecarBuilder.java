@@ -644,7 +644,8 @@ public final class OpsSidecarBuilder implements Registrar {
 
     /**
      * Sets how long {@link OpsSidecar#close()} lets {@code /ready} and {@code /health/quick} answer 503 before it goes
-     * on to close the sidecar. Load balancers need this time to notice, and to stop sending requests.
+     * on to close the sidecar. Load balancers need this time to notice, and to stop sending requests. A node skips
+     * the delay if neither of the two has ever been 200.
      *
      * <p>Default: 16 s, which covers three failed probes at an interval of 5 s, and 1 s more. Adapt it to your load
      * balancer, and keep it below the time after which the process is killed.

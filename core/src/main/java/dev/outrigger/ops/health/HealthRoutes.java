@@ -57,6 +57,7 @@ public final class HealthRoutes {
     private final LongPolls longPolls;
     private final ShardListCache shardListCache;
     private final List<VerdictNotifier> notifiers = new CopyOnWriteArrayList<>();
+    private final TrafficLatch traffic = new TrafficLatch();
 
     /** Used on the event loop only. */
     private MonitorState monitorState = MonitorState.RUNNING;
@@ -87,6 +88,7 @@ public final class HealthRoutes {
     static HealthRoutes of(
             HealthJson json, HealthMonitor monitor, Executor opsLane, EventLoopScheduler loop, LongSupplier nanoTime) {
         HealthRoutes routes = new HealthRoutes(json, monitor, opsLane, loop, nanoTime);
+        monitor.addListener(routes.traffic);
         routes.responseCache.subscribe(routes::onReport);
         return routes;
     }
@@ -94,6 +96,11 @@ public final class HealthRoutes {
     private void onReport() {
         longPolls.onChange();
         notifiers.forEach(VerdictNotifier::onReport);
+    }
+
+    /** Tells whether {@code /ready} or {@code /health/quick} has ever been 200, so that a load balancer may use this node. */
+    public boolean mayHaveTraffic() {
+        return traffic.isSet();
     }
 
     /** Returns a notifier of a listener, which the caller starts and closes. */
@@ -105,8 +112,8 @@ public final class HealthRoutes {
 
     /** Returns the routes. All are anonymous and served on the event loop. */
     public List<Route> routes() {
-        ReadyProbe ready = new ReadyProbe(healthJson, "ready");
-        ReadyProbe readyz = new ReadyProbe(healthJson, "readyz");
+        ReadyProbe ready = new ReadyProbe(healthJson, "ready", traffic);
+        ReadyProbe readyz = new ReadyProbe(healthJson, "readyz", traffic);
         HealthProbe health = new HealthProbe(healthJson, shardListCache, "health");
         HealthProbe livez = new HealthProbe(healthJson, shardListCache, "livez");
         Handler anyCheck = checkHandler(false);

@@ -10,8 +10,9 @@ import java.util.List;
  * Responds to {@code /ready}: should the node receive traffic, and if not, why?
  *
  * @param title the name of the probe in the last line of the text format
+ * @param traffic gets the reports of selected checks, by which a node can be ready that is not ready otherwise
  */
-record ReadyProbe(HealthJson healthJson, String title) implements Probe {
+record ReadyProbe(HealthJson healthJson, String title, TrafficLatch traffic) implements Probe {
 
     private static final List<String> ONLY_DRAINING = List.of("draining");
 
@@ -21,6 +22,7 @@ record ReadyProbe(HealthJson healthJson, String title) implements Probe {
             return responses.at(query.detailLevel()).ready();
         }
         HealthReport report = query.checks().applyTo(responses.report());
+        traffic.accept(report);
         List<String> warnings = query.checks().warnings(responses.report());
         return addHeaders(respond(report, query, warnings), responses, query);
     }

@@ -1,0 +1,73 @@
+package dev.outrigger.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.CheckScope;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.http.Access;
+import dev.outrigger.http.Lane;
+import dev.outrigger.http.Response;
+import dev.outrigger.http.Route;
+import dev.outrigger.netty.internal.server.LogCapture;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import ch.qos.logback.classic.Level;
+
+/** When a sidecar waits for load balancers, and when it does not. */
+final class DrainDelayTest {
+
+    private static OpsSidecarBuilder builder() {
+        return OpsSidecar.builder("node-1").listen("127.0.0.1", 0).drainDelay(Duration.ofMillis(20));
+    }
+
+    @Test
+    void aNodeThatWasNeverReadyDoesNotWait() {
+        OpsSidecar sidecar = builder().gate(ReadinessGate.closed("recovery", "reading")).start();
+        assertThat(SidecarClient.statusCode(sidecar, "/livez")).isEqualTo(200);
+
+        assertThat(waits(sidecar::close)).isFalse();
+    }
+
+    @Test
+    void aNodeThatWasReadyOnceWaits() {
+        ReadinessGate gate = ReadinessGate.closed("recovery", "reading");
+        OpsSidecar sidecar = builder().gate(gate).start();
+        gate.open();
+        gate.close("restoring");
+
+        assertThat(waits(sidecar::close)).isTrue();
+    }
+
+    @Test
+    void aNodeThatOnlyPassedTheQuickProbeWaits() {
+        OpsSidecar sidecar = startWithFailingCheck(CheckOptions.readiness().scope(CheckScope.EXTERNAL));
+        await().until(() -> SidecarClient.statusCode(sidecar, "/health/quick") == 200);
+        assertThat(sidecar.isReady()).isFalse();
+
+        assertThat(waits(sidecar::close)).isTrue();
+    }
+
+    @Test
+    void aNodeThatWasOnlyReadyWithoutSomeChecksWaits() {
+        OpsSidecar sidecar = startWithFailingCheck(CheckOptions.readiness());
+        assertThat(SidecarClient.statusCode(sidecar, "/health/quick")).isEqualTo(503);
+        assertThat(SidecarClient.statusCode(sidecar, "/ready?exclude=cache")).isEqualTo(200);
+
+        assertThat(waits(sidecar::close)).isTrue();
+    }
+
+    private static OpsSidecar startWithFailingCheck(CheckOptions options) {
+        return builder().check("cache", options, () -> HealthResult.unhealthy("empty")).start();
+    }
+
+    private static boolean waits(Runnable step) {
+        try (LogCapture log = LogCapture.of("outrigger.sidecar", Level.INFO)) {
+            step.run();
+            return log.lines().contains("INFO node-1: the sidecar drains for 20 ms");
+        }
+    }
+}
