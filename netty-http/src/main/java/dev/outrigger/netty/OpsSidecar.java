@@ -55,6 +55,9 @@ public final class OpsSidecar implements AutoCloseable {
     private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
+    /** Open when one caller has waited for load balancers, so that no other one needs to. */
+    private final CountDownLatch drained = new CountDownLatch(1);
+
     OpsSidecar(Parts parts) {
         this.parts = parts;
     }
@@ -152,6 +155,21 @@ public final class OpsSidecar implements AutoCloseable {
         parts.server.drain();
     }
 
+    /**
+     * {@linkplain #drain() Drains}, and waits for the {@linkplain OpsSidecarBuilder#drainDelay drain delay} as {@link #close()} does, which then does
+     * not wait again. Use it if a framework stops the host's servers: call this before it does, and close the sidecar afterwards. Liveness
+     * probes and scrapes are then answered until the end.
+     *
+     * <p>An interrupt ends the delay early, and stays set. In a handler, and elsewhere on the event loop, this only drains.
+     */
+    public void drainAndWait() {
+        if (mustNotWait()) {
+            drain();
+        } else if (drainOnce(parts.drainDelay)) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Closes with the configured {@link OpsSidecarBuilder#drainDelay drain delay}; see {@link #close(Duration)}. */
     @Override
     public void close() {
@@ -163,7 +181,7 @@ public final class OpsSidecar implements AutoCloseable {
      * the host's shutdown hooks; waits up to 5 s for requests in flight; closes the port; and waits up to 2 s for the log.
      * A second call waits for the first, at most 10 s longer than its own delay, except in a shutdown hook. An interrupt of the caller ends the delay early, and has no other effect.
      *
-     * <p>There is no delay if neither {@code /ready} nor {@code /health/quick} has ever been 200.
+     * <p>There is no delay if neither {@code /ready} nor {@code /health/quick} has ever been 200, or if {@link #drainAndWait()} has waited for it.
      *
      * <p>A handler must not wait for the end of its own request. There, and elsewhere on the event loop, this returns at once, and a thread
      * {@code outrigger-close} does the work.
@@ -175,7 +193,7 @@ public final class OpsSidecar implements AutoCloseable {
         if (delay.isNegative()) {
             throw new IllegalArgumentException("delay: " + delay + " (expected: >= 0)");
         }
-        if (parts.server.isCalledOnEventLoop() || parts.workerPools.isCalledOnWorker()) {
+        if (mustNotWait()) {
             Thread thread = new Thread(() -> close(delay), "outrigger-close");
             thread.setDaemon(true);
             thread.start();
@@ -187,7 +205,7 @@ public final class OpsSidecar implements AutoCloseable {
             }
             return;
         }
-        boolean interrupted = drainFor(delay);
+        boolean interrupted = drainOnce(delay);
         attempt(() -> parts.cluster.close(IN_FLIGHT_TIMEOUT));
         runShutdownHooks();
         attempt(() -> parts.server.close(IN_FLIGHT_TIMEOUT));
@@ -203,16 +221,27 @@ public final class OpsSidecar implements AutoCloseable {
         }
     }
 
+    private boolean mustNotWait() {
+        return parts.server.isCalledOnEventLoop() || parts.workerPools.isCalledOnWorker();
+    }
+
+    private boolean drainOnce(Duration delay) {
+        boolean interrupted = drained.getCount() == 0 ? Thread.interrupted() : drainFor(delay);
+        drained.countDown();
+        return interrupted;
+    }
+
     /** Drains, and gives load balancers time to notice. Returns whether the thread was interrupted, and clears that flag. */
     private boolean drainFor(Duration delay) {
         attempt(this::drain);
         if (!parts.health.mayHaveTraffic()) {
-            attempt(() -> LOG.info("{}: the sidecar skips the drain delay, since the node was never ready", parts.context.nodeId()));
+            attempt(() -> LOG.info(
+                    "{}: the sidecar skips the drain delay, since the node was never ready", parts.context.nodeId()));
             return Thread.interrupted();
         }
         attempt(() -> LOG.info(
                 "{}: the sidecar drains for {} ms", parts.context.nodeId(), TimeUnit.MILLISECONDS.convert(delay)));
-        return sleepUntilInterrupted(delay);
+        return awaitDrained(delay);
     }
 
     /** Runs one step of closing. If it fails, for lack of memory for example, the other parts are closed anyway. */
@@ -225,12 +254,13 @@ public final class OpsSidecar implements AutoCloseable {
     }
 
     /**
-     * Sleeps, and returns whether the thread was interrupted. Clears the interrupt flag, because neither the shutdown hooks nor the
-     * requests in flight may see it.
+     * Waits until this delay or that of another caller is over, and returns whether the thread was interrupted. Clears the interrupt flag,
+     * because neither the shutdown hooks nor the requests in flight may see it.
      */
-    private static boolean sleepUntilInterrupted(Duration delay) {
+    private boolean awaitDrained(Duration delay) {
         try {
-            TimeUnit.NANOSECONDS.sleep(TimeUnit.NANOSECONDS.convert(delay)); // Unlike toNanos(), never overflows.
+            // Unlike toNanos(), convert() never overflows.
+            drained.await(TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
             return Thread.interrupted();
         } catch (InterruptedException e) {
             return true;

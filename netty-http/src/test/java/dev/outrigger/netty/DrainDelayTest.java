@@ -3,6 +3,7 @@ package dev.outrigger.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthResult;
@@ -15,7 +16,6 @@ import dev.outrigger.netty.internal.server.LogCapture;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import ch.qos.logback.classic.Level;
 
 /** When a sidecar waits for load balancers, and when it does not. */
 final class DrainDelayTest {
@@ -26,7 +26,8 @@ final class DrainDelayTest {
 
     @Test
     void aNodeThatWasNeverReadyDoesNotWait() {
-        OpsSidecar sidecar = builder().gate(ReadinessGate.closed("recovery", "reading")).start();
+        OpsSidecar sidecar =
+                builder().gate(ReadinessGate.closed("recovery", "reading")).start();
         assertThat(SidecarClient.statusCode(sidecar, "/livez")).isEqualTo(200);
 
         assertThat(waits(sidecar::close)).isFalse();
@@ -60,8 +61,46 @@ final class DrainDelayTest {
         assertThat(waits(sidecar::close)).isTrue();
     }
 
+    @Test
+    void aNodeThatHasWaitedStillAnswersAndDoesNotWaitAgain() {
+        OpsSidecar sidecar = builder().start();
+
+        assertThat(waits(sidecar::drainAndWait)).isTrue();
+        assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
+        assertThat(SidecarClient.statusCode(sidecar, "/livez")).isEqualTo(200);
+        assertThat(waits(sidecar::close)).isFalse();
+    }
+
+    @Test
+    void aCloseEndsTheWaitOfAnotherThread() {
+        OpsSidecar sidecar = builder().drainDelay(Duration.ofHours(1)).start();
+        Thread waiting = new Thread(sidecar::drainAndWait);
+        waiting.start();
+        await().until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
+
+        sidecar.close(Duration.ZERO);
+
+        await().until(() -> !waiting.isAlive());
+    }
+
+    @Test
+    void theEventLoopLeavesTheWaitToTheClose() {
+        AtomicReference<OpsSidecar> self = new AtomicReference<>();
+        Route route = Route.get("/drain").access(Access.PROBE).lane(Lane.LOOP).handledBy(request -> {
+            self.get().drainAndWait();
+            return Response.text(200, "draining");
+        });
+        self.set(builder().route(route).start());
+
+        assertThat(waits(() -> SidecarClient.get(self.get(), "/drain"))).isFalse();
+        assertThat(self.get().isReady()).isFalse();
+        assertThat(waits(self.get()::close)).isTrue();
+    }
+
     private static OpsSidecar startWithFailingCheck(CheckOptions options) {
-        return builder().check("cache", options, () -> HealthResult.unhealthy("empty")).start();
+        return builder()
+                .check("cache", options, () -> HealthResult.unhealthy("empty"))
+                .start();
     }
 
     private static boolean waits(Runnable step) {

@@ -40,7 +40,8 @@ public final class CassandraNode {
     public static void main(String[] args) {
         StorageService node = start(Path.of("target/cassandra-data"), 9042, 7000);
         OpsSidecar sidecar = sidecar(node).listen("127.0.0.1", 8080).start();
-        node.addPreShutdownHook(sidecar::close);
+        node.addPreShutdownHook(sidecar::drainAndWait);
+        node.addPostShutdownHook(sidecar::close);
         System.out.println("Cassandra 127.0.0.1:9042, sidecar http://127.0.0.1:8080");
     }
 

@@ -23,11 +23,11 @@ public final class KafkaNode {
 
     public static void main(String[] args) throws Exception {
         KafkaProcess kafka = KafkaProcess.start(Path.of("target/kafka-data"), 9092, 9093);
-        OpsSidecar sidecar = sidecar(kafka.broker()).listen("127.0.0.1", 8080).start();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            sidecar.close();
-            kafka.close();
-        }));
+        OpsSidecar sidecar = sidecar(kafka.broker())
+                .listen("127.0.0.1", 8080)
+                .whenDrained(kafka::close)
+                .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(sidecar::close));
         System.out.println("Kafka 127.0.0.1:9092, sidecar http://127.0.0.1:8080");
         Thread.currentThread().join();
     }

@@ -100,6 +100,7 @@ class SidecarConfiguration {
         return PrometheusSource.newRegistry();
     }
 
+    /** Spring closes this bean after the web server has finished its requests. */
     @Bean
     OpsSidecar runningSidecar(OpsSidecarBuilder sidecar, @Value("${sidecar.port:8081}") int port) {
         return sidecar.listen("127.0.0.1", port).start();
@@ -107,10 +108,10 @@ class SidecarConfiguration {
 
     /** Spring publishes this event before it stops the web server, which so serves until load balancers have noticed. */
     @Bean
-    ApplicationListener<ContextClosedEvent> closeSidecar(OpsSidecar sidecar, ApplicationContext own) {
+    ApplicationListener<ContextClosedEvent> drainSidecar(OpsSidecar sidecar, ApplicationContext own) {
         return closed -> {
             if (closed.getApplicationContext() == own) { // The events of child contexts arrive here too.
-                sidecar.close();
+                sidecar.drainAndWait();
             }
         };
     }

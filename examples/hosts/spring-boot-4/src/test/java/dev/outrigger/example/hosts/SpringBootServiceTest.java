@@ -115,13 +115,13 @@ final class SpringBootServiceTest {
     }
 
     @Test
-    void theEndOfAChildContextDoesNotCloseTheSidecar() {
+    void theEndOfAChildContextDoesNotDrainTheSidecar() {
         try (var service = new StaticApplicationContext();
                 OpsSidecar sidecar = OpsSidecar.builder("service-1")
                         .listen("127.0.0.1", 0)
                         .drainDelay(Duration.ZERO)
                         .start()) {
-            service.addApplicationListener(new SidecarConfiguration().closeSidecar(sidecar, service));
+            service.addApplicationListener(new SidecarConfiguration().drainSidecar(sidecar, service));
             service.refresh();
             var child = new StaticApplicationContext(service);
             child.refresh();

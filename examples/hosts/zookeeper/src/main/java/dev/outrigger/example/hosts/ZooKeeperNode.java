@@ -29,11 +29,11 @@ public final class ZooKeeperNode {
 
     public static void main(String[] args) throws Exception {
         ZooKeeperServer server = start(Path.of("target/zookeeper-data"), 2181);
-        OpsSidecar sidecar = sidecar(server).listen("127.0.0.1", 8080).start();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            sidecar.close();
-            stop(server);
-        }));
+        OpsSidecar sidecar = sidecar(server)
+                .listen("127.0.0.1", 8080)
+                .whenDrained(() -> stop(server))
+                .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(sidecar::close));
         System.out.println("ZooKeeper 127.0.0.1:2181, sidecar http://127.0.0.1:8080");
         Thread.currentThread().join();
     }
