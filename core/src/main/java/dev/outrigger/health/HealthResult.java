@@ -1,6 +1,7 @@
 package dev.outrigger.health;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.outrigger.health.internal.DetailSanitizer;
 import java.net.URI;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Message, details, action and link are shown to authorised readers only. Their size is limited: a text is cut at 1,024
  * characters, a value nested more than 8 levels deep is replaced by its text, and details beyond 1,000 values are
  * omitted.
+ *
+ * <p>A flaw in these parts never changes the status. A message, action or link that is {@code null} is left out. A detail that
+ * throws when it is read is replaced by a text that names the exception.
  *
  * @param message a message for operators, if any
  * @param details facts by name, in insertion order
@@ -32,11 +36,11 @@ public record HealthResult(
 
     public HealthResult {
         requireNonNull(status, "status");
-        message = truncated(message);
-        details = new DetailSanitizer().sanitize(details);
-        action = truncated(action);
-        if (requireNonNull(link, "link").isPresent()
-                && DetailSanitizer.isScript(link.get().toString())) {
+        message = truncated(requireNonNullElse(message, Optional.empty()));
+        details = new DetailSanitizer().sanitize(details == null ? Map.of() : details);
+        action = truncated(requireNonNullElse(action, Optional.empty()));
+        link = requireNonNullElse(link, Optional.empty());
+        if (link.isPresent() && DetailSanitizer.isScript(link.get().toString())) {
             link = Optional.empty(); // An exception would make a working check fail.
         }
     }
@@ -51,13 +55,13 @@ public record HealthResult(
     }
 
     /** Returns the result for a component that works but needs attention. The check still passes. */
-    public static HealthResult degraded(String message) {
-        return of(HealthStatus.DEGRADED, Optional.of(message));
+    public static HealthResult degraded(@Nullable String message) {
+        return of(HealthStatus.DEGRADED, Optional.ofNullable(message));
     }
 
     /** Returns the result for a component that does not work. The check fails. */
-    public static HealthResult unhealthy(String message) {
-        return of(HealthStatus.UNHEALTHY, Optional.of(message));
+    public static HealthResult unhealthy(@Nullable String message) {
+        return of(HealthStatus.UNHEALTHY, Optional.ofNullable(message));
     }
 
     private static HealthResult of(HealthStatus status, Optional<String> message) {
@@ -67,25 +71,25 @@ public record HealthResult(
     /**
      * Returns a copy with one more fact.
      *
-     * @param value text, number, boolean, {@code null}, or a list or map of these; any other value is shown as its
+     * @param value text, number, boolean, {@code null}, or a list, array or map of these; any other value is shown as its
      *     {@code toString()}
      */
     public HealthResult withDetail(String name, @Nullable Object value) {
         Map<String, @Nullable Object> more = new LinkedHashMap<>(details);
-        more.put(requireNonNull(name, "name"), value);
+        more.put(String.valueOf(name), value);
         return new HealthResult(status, message, more, action, link);
     }
 
     /** Returns a copy that says what an operator should do: {@code Restart the node: the disk has space again}. */
-    public HealthResult withAction(String newAction) {
-        return new HealthResult(status, message, details, Optional.of(newAction), link);
+    public HealthResult withAction(@Nullable String newAction) {
+        return new HealthResult(status, message, details, Optional.ofNullable(newAction), link);
     }
 
     /**
      * Returns a copy with a link to a page that says more, such as a runbook. A link that a browser would run is left out: {@code
      * javascript:}, {@code vbscript:} and {@code data:}.
      */
-    public HealthResult withLink(URI newLink) {
-        return new HealthResult(status, message, details, action, Optional.of(newLink));
+    public HealthResult withLink(@Nullable URI newLink) {
+        return new HealthResult(status, message, details, action, Optional.ofNullable(newLink));
     }
 }

@@ -6,6 +6,8 @@ import dev.outrigger.health.internal.MonitoredGate;
  * Makes a node not ready while the host recovers, restores or migrates data. The host opens the gate when the work is
  * done. A node has not {@linkplain Lifecycle#RUNNING started} until each of its gates has been open once.
  *
+ * <p>A reason or phase that is {@code null}, as the message of an exception may be, counts as empty.
+ *
  * <p>Safe for use by any thread. A gate belongs to at most one sidecar at a time, until that sidecar is closed. A
  * sidecar accepts only gates that {@link #closed} or {@link #opened} returned.
  */

@@ -1,6 +1,7 @@
 package dev.outrigger.health.internal;
 
 import dev.outrigger.text.Excerpt;
+import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -16,19 +18,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the details of a check result into plain immutable values of limited size, so that a report neither changes
  * after it was published nor grows without limit. An instance is for one use by one thread: the thread of the check,
- * where a {@code toString()} of the host may throw or hang without harm.
+ * where a {@code toString()} of the host may hang without harm to other checks. Never throws because of a value: one that cannot be read is
+ * replaced by a text that says so.
  */
 public final class DetailSanitizer {
 
     private static final int MAX_TEXT_LENGTH = 1_024;
     private static final int MAX_DIGITS = 100;
     private static final int MAX_DEPTH = 8;
+    private static final int MAX_VALUES = 1_000;
 
-    private int valuesLeft = 1_000;
+    private int valuesLeft = MAX_VALUES;
     private int depth;
 
-    public static String truncate(String value) {
-        return Excerpt.of(value, MAX_TEXT_LENGTH);
+    /** Returns a text of the host with a limited length. {@code null}, which is the message of many exceptions, becomes the empty text. */
+    public static String truncate(@Nullable String value) {
+        return value == null ? "" : Excerpt.of(value, MAX_TEXT_LENGTH);
     }
 
     /** Tells whether a browser would run a link as code. It skips spaces and control characters before it reads the scheme. */
@@ -37,12 +42,24 @@ public final class DetailSanitizer {
     }
 
     public Map<String, @Nullable Object> sanitize(Map<?, ?> source) {
+        try {
+            return map(source);
+        } catch (Throwable e) { // The host's map, which another thread may change.
+            return Collections.<String, @Nullable Object>singletonMap("details", unreadable(source, e));
+        }
+    }
+
+    private Map<String, @Nullable Object> map(Map<?, ?> source) {
         Map<String, @Nullable Object> copy = new LinkedHashMap<>();
         for (Map.Entry<?, ?> entry : source.entrySet()) {
             if (valuesLeft-- <= 0) {
                 break;
             }
-            copy.put(truncate(String.valueOf(entry.getKey())), value(entry.getValue()));
+            copy.put(text(entry.getKey()), entry.getValue());
+        }
+        // All names are counted first, so that a long list does not displace those after it.
+        for (Map.Entry<String, @Nullable Object> entry : copy.entrySet()) {
+            entry.setValue(value(entry.getValue()));
         }
         return Collections.unmodifiableMap(copy);
     }
@@ -62,19 +79,49 @@ public final class DetailSanitizer {
         if (source == null || source instanceof Boolean) {
             return source;
         }
+        try {
+            return copyOf(source.getClass().isArray() ? elements(source) : source);
+        } catch (Throwable e) { // The host's list, map or number.
+            return unreadable(source, e);
+        }
+    }
+
+    private Object copyOf(Object source) {
         if (source instanceof Number number) {
             return number(number);
         }
-        if (depth < MAX_DEPTH && (source instanceof Map || source instanceof List)) {
-            return nested(source);
+        boolean hasRoom = depth < MAX_DEPTH && valuesLeft > 0;
+        return hasRoom && (source instanceof Map || source instanceof List) ? nested(source) : text(source);
+    }
+
+    private static List<@Nullable Object> elements(Object array) {
+        List<@Nullable Object> elements = new ArrayList<>();
+        for (int i = 0; i < Math.min(Array.getLength(array), MAX_VALUES); i++) {
+            elements.add(Array.get(array, i));
         }
-        return truncate(String.valueOf(source));
+        return elements;
+    }
+
+    private static String text(@Nullable Object source) {
+        if (source == null) {
+            return "null";
+        }
+        try {
+            return truncate(Objects.requireNonNullElse(source.toString(), "null"));
+        } catch (Throwable e) { // Objects that contain each other overflow the stack.
+            return unreadable(source, e);
+        }
+    }
+
+    private static String unreadable(Object source, Throwable failure) {
+        return "(" + source.getClass().getName() + " threw "
+                + failure.getClass().getName() + ")";
     }
 
     private Object nested(Object source) {
         depth++;
         try {
-            return source instanceof Map<?, ?> map ? sanitize(map) : list((List<?>) source);
+            return source instanceof Map<?, ?> map ? map(map) : list((List<?>) source);
         } finally {
             depth--;
         }
