@@ -1,6 +1,6 @@
 // Asks before something is changed. Whoever confirms types the name of what is changed, or of what is made.
 
-import { h } from './dom.js';
+import { h, printable } from './dom.js';
 
 /**
  * What will happen, and the function that does exactly this. They come together, so the dialog cannot show one plan and carry out another.
@@ -55,7 +55,7 @@ export function confirm({ title, about, choice, plan, name, refusal = () => '', 
 
     /** @param {unknown} reason a text or an error */
     function explain(reason) {
-        problem.textContent = reason instanceof Error ? reason.message : String(reason);
+        problem.textContent = printable(reason instanceof Error ? reason.message : String(reason));
         problem.hidden = !problem.textContent;
     }
 
@@ -86,7 +86,7 @@ export function confirm({ title, about, choice, plan, name, refusal = () => '', 
             }
         } else if (answer.status === 'fulfilled') {
             current = answer.value;
-            text.textContent = current.effects;
+            text.textContent = printable(current.effects);
             check();
         } else {
             text.textContent = 'This cannot be done now.';

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 public final class LogText {
 
     private static final int MAX_LENGTH = 256;
-    private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f\"\\u2028\\u2029]");
 
-    private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f\\u2028\\u2029]");
+    /** Includes the format characters of Unicode. They are invisible, and some reverse the text after them. */
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\u2028\\u2029]");
 
     private LogText() {}
 
-    /** Replaces all characters that could end a line with an underscore. */
+    /** Replaces all characters that could end a line, or hide or reorder text, with an underscore. */
     public static String onOneLine(String text) {
         return CONTROL.matcher(text).replaceAll("_");
     }
@@ -68,6 +68,6 @@ public final class LogText {
      */
     public static String sanitize(String text) {
         String truncated = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
-        return UNSAFE.matcher(truncated).replaceAll("_");
+        return onOneLine(truncated).replace('"', '_');
     }
 }

@@ -21,4 +21,13 @@ final class LogTextTest {
     void aLongTextIsTruncated() {
         assertThat(LogText.sanitize("x".repeat(300))).isEqualTo("x".repeat(256) + "…");
     }
+
+    @Test
+    void charactersThatReorderOrHideTextAreReplaced() {
+        String name = "a" + Character.toString(0x202e) + "b\u200bc" + Character.toString(0xe0041);
+
+        assertThat(LogText.sanitize(name)).isEqualTo("a_b_c_");
+        assertThat(LogText.onOneLine(name)).isEqualTo("a_b_c_");
+        assertThat(LogText.onOneLine(new Exception(name))).hasMessageEndingWith("a_b_c_");
+    }
 }

@@ -3,6 +3,7 @@ package dev.outrigger.ops.health;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.log.LogText;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -81,7 +82,7 @@ final class HealthText {
 
     /** Replaces control characters, since a message with a line break could look like the line of another check. */
     static String oneLine(String message) {
-        return message.replaceAll("[\\p{Cc}\\u2028\\u2029]+", " ");
+        return LogText.onOneLine(message.replaceAll("[\\p{Cc}\\u2028\\u2029]+", " "));
     }
 
     private static String appendResult(StringBuilder text, String title, boolean passed, List<String> warnings) {

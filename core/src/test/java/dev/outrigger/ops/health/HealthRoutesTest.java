@@ -230,6 +230,13 @@ class HealthRoutesTest {
     }
 
     @Test
+    void aMessageCannotReverseTheVerboseText() {
+        disk.setResult(HealthResult.unhealthy("table a" + Character.toString(0x202e) + "b"));
+
+        assertThat(started().get("/readyz?verbose")).contains("[-]disk failed: table a_b\n");
+    }
+
+    @Test
     void verboseIsTextWithALineForEachCheck() {
         disk.setResult(HealthResult.unhealthy("read-only\n\u0085\u2028[+]engine ok"));
         ProbeClient client = started();

@@ -2,8 +2,19 @@
 
 const SVG = ['svg', 'path', 'line', 'text'];
 const SCRIPT = /^(javascript|vbscript|data):$/;
+const TEXT_ATTRIBUTES = ['title', 'aria-label'];
+const INVISIBLE = /(?![\t\n\r])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
 
-/** Creates an element: h('a', { href: '#/checks' }, 'Checks'). Texts are never read as HTML. */
+/**
+ * Escapes the characters that hide or reorder text, as the backup tool does. With them, one name could look like another.
+ *
+ * @param {string} text
+ * @returns {string}
+ */
+export const printable = text =>
+    text.replace(INVISIBLE, found => found.split('').map(unit => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`).join(''));
+
+/** Creates an element: h('a', { href: '#/checks' }, 'Checks'). Texts are never read as HTML, and are made printable. */
 export function h(tag, attributes = {}, ...children) {
     const element = SVG.includes(tag)
         ? document.createElementNS('http://www.w3.org/2000/svg', tag)
@@ -12,14 +23,16 @@ export function h(tag, attributes = {}, ...children) {
         if (name.startsWith('on')) {
             element[name] = value;
         } else if (value !== false && value != null) {
-            element.setAttribute(name, value === true ? '' : value);
+            const text = value === true ? '' : String(value);
+            element.setAttribute(name, TEXT_ATTRIBUTES.includes(name) ? printable(text) : text);
         }
     }
     // Addresses come from hosts and other members. The browser has parsed this one, so no spelling hides its scheme.
     if (SCRIPT.test(element.protocol)) {
         element.removeAttribute('href');
     }
-    element.append(...children.flat(3).filter(child => child != null && child !== false && child !== ''));
+    const shown = children.flat(3).filter(child => child != null && child !== false && child !== '');
+    element.append(...shown.map(child => (child instanceof Node ? child : printable(String(child)))));
     return element;
 }
 

@@ -2,7 +2,7 @@
 
 import { ADMIN, get } from './api.js';
 import * as checks from './checks.js';
-import { h, show } from './dom.js';
+import { h, printable, show } from './dom.js';
 import { sample } from './metrics.js';
 import { movedRoutes, noteMoves } from './moved.js';
 import * as overview from './overview.js';
@@ -126,7 +126,7 @@ function render() {
     const box = document.getElementById('verdict');
     box.className = name ? `${tone} compact` : tone;
     show(box, h('h1', {}, title), reason && h('p', {}, reason));
-    document.title = `${title} · ${state.status?.node_id ?? 'Outrigger'}`;
+    document.title = printable(`${title} · ${state.status?.node_id ?? 'Outrigger'}`);
     show(document.getElementById('node'), nodeName(state.status));
     show(document.getElementById('sidecar'), state.status && h('small', {}, `Outrigger ${state.status.outrigger_version}`));
     show(document.getElementById('views'), Object.entries(VIEWS)
