@@ -80,6 +80,22 @@ class NodeTest {
     }
 
     @Test
+    void errorRepliesAreCounted() throws Exception {
+        try (Node node = new Node(options(Duration.ZERO))) {
+            RunningNode running = node.start();
+            resp(running, "SET foo bar\r\nGET foo\r\nGET\r\nnonsense\r\n");
+            assertThat(resp(running, "*1\r\n:1\r\n")).startsWith("-ERR Protocol error");
+
+            assertThat(get(running, "/metrics").body().lines().filter(line -> line.startsWith("kv_")))
+                    .contains("kv_request_errors_total{operation=\"set\"} 0")
+                    .contains("kv_request_errors_total{operation=\"get\"} 1", "kv_requests_total{operation=\"get\"} 2")
+                    .contains(
+                            "kv_request_errors_total{operation=\"unknown\"} 2",
+                            "kv_requests_total{operation=\"unknown\"} 2");
+        }
+    }
+
+    @Test
     void aDrainingNodeIsNotReadyButServes() throws Exception {
         Node node = new Node(options(Duration.ofSeconds(30)));
         RunningNode running = node.start();

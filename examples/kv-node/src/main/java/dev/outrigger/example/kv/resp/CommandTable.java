@@ -3,6 +3,7 @@ package dev.outrigger.example.kv.resp;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.example.kv.store.StoreException;
+import io.netty.handler.codec.redis.ErrorRedisMessage;
 import io.netty.handler.codec.redis.RedisMessage;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
 final class CommandTable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CommandTable.class);
+    private static final String UNKNOWN = "unknown";
 
     private final Map<String, CommandSpec> commands = new TreeMap<>();
     private final RequestObserver observer;
@@ -29,8 +31,16 @@ final class CommandTable {
     RedisMessage execute(Command command, Session session) {
         CommandSpec spec = commands.get(command.name());
         RedisMessage reply = spec == null ? unknownCommand(command, session) : run(spec, command, session);
-        observer.onReply(spec == null ? "unknown" : spec.name(), System.nanoTime() - command.arrivedNanos());
+        observer.onReply(
+                spec == null ? UNKNOWN : spec.name(),
+                System.nanoTime() - command.arrivedNanos(),
+                reply instanceof ErrorRedisMessage);
         return reply;
+    }
+
+    /** Counts an error reply that is sent before any command is looked up. */
+    void countRefusal() {
+        observer.onReply(UNKNOWN, 0, true);
     }
 
     private void add(CommandSpec spec) {

@@ -113,7 +113,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<Request> {
     private void startNext(ChannelHandlerContext ctx) {
         Request next = pending.peek();
         if (next instanceof ProtocolError error) {
-            sendFinalReply(ctx, Replies.error("ERR " + error.reason()));
+            refuse(ctx, Replies.error("ERR " + error.reason()));
         } else if (next != null) {
             submit(ctx, new CommandBatch(nextCommands(), table, session, batch -> onBatchComplete(ctx, batch)));
         } else if (closing) {
@@ -136,7 +136,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<Request> {
     private void submit(ChannelHandlerContext ctx, CommandBatch batch) {
         batchRunning = true;
         if (!workers.offer(batch)) {
-            sendFinalReply(ctx, Replies.error("ERR the server is busy"));
+            refuse(ctx, Replies.error("ERR the server is busy"));
         }
     }
 
@@ -167,7 +167,8 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<Request> {
         }
     }
 
-    private void sendFinalReply(ChannelHandlerContext ctx, RedisMessage reply) {
+    private void refuse(ChannelHandlerContext ctx, RedisMessage reply) {
+        table.countRefusal();
         lastReplySent = true;
         ctx.write(reply, ctx.voidPromise());
         closeAfterReplies(ctx);

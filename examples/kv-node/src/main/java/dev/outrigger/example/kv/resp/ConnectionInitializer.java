@@ -30,6 +30,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
     @Override
     protected void initChannel(Channel channel) {
         if (!connections.tryRegister(channel)) {
+            table.countRefusal();
             channel.writeAndFlush(Unpooled.copiedBuffer(TOO_MANY_CLIENTS, US_ASCII))
                     .addListener(ChannelFutureListener.CLOSE);
             return;

@@ -37,7 +37,7 @@ class OtherKeysTest {
         Echo echo = new Echo();
         server = RespServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new RespService(echo, echo, workers, (operation, nanos) -> {}, new Facts()),
+                new RespService(echo, echo, workers, (operation, nanos, failed) -> {}, new Facts()),
                 RespLimits.DEFAULT);
     }
 

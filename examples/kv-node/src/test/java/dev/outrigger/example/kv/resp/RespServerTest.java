@@ -209,7 +209,7 @@ class RespServerTest {
     @Test
     void aPortInUseIsNamed() throws IOException {
         try (RunningServer server = RunningServer.open(directory)) {
-            RespService service = server.service((operation, nanos) -> {});
+            RespService service = server.service((operation, nanos, failed) -> {});
 
             assertThatThrownBy(() -> RespServer.start(server.server().address(), service, RespLimits.DEFAULT))
                     .isInstanceOf(IOException.class)

@@ -30,7 +30,7 @@ final class RunningServer implements AutoCloseable {
         workers.start();
         server = RespServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                service((operation, nanos) -> observed.add(operation)),
+                service((operation, nanos, failed) -> observed.add(operation)),
                 limits);
     }
 

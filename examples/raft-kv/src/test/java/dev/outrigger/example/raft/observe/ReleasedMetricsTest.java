@@ -22,7 +22,7 @@ final class ReleasedMetricsTest {
         DivisionView leader = Views.leader(Views.replica("n2", 100, true), Views.replica("n3", 90, false));
         CollectorRegistry registry = new CollectorRegistry();
         registry.register(new RaftCollector(() -> List.of(leader), new LeaderTracker(() -> 0), "n1"));
-        new RequestMetrics(registry).onReply("get", 1);
+        new RequestMetrics(registry).onReply("get", 1, false);
 
         try (OpsSidecar sidecar = OpsSidecar.builder("n1")
                         .listen("127.0.0.1", 0)
