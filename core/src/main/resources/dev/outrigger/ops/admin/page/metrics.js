@@ -24,24 +24,44 @@ function formatOf(name) {
     return name.endsWith('_total') ? value => `${format(value)}/s` : format;
 }
 
-/** What is drawn. Each registry has its own names for the metrics of the JVM. A rate is the growth per second. */
+/**
+ * A metric whose samples add up to the value of a chart.
+ *
+ * @typedef {object} Metric
+ * @property {string} name
+ * @property {string} [label] only samples with this label count
+ * @property {number} [scale] converts its unit to that of the chart
+ */
+
+/**
+ * What is drawn. Each registry has its own names for the metrics of the JVM, and so has JmxSource. A node may have several of them, and the first one counts.
+ * A rate is the growth per second.
+ */
 const SERIES = [
-    { title: 'Heap', names: ['jvm_memory_bytes_used', 'jvm_memory_used_bytes'], labels: 'area="heap"', format: bytes },
+    {
+        title: 'Heap',
+        metrics: [
+            { name: 'jvm_memory_bytes_used', label: 'area="heap"' },
+            { name: 'jvm_memory_used_bytes', label: 'area="heap"' },
+            { name: 'java_lang_heap_memory_usage_used' },
+        ],
+        format: bytes,
+    },
     {
         title: 'Time in GC',
-        names: ['jvm_gc_collection_seconds_sum', 'jvm_gc_pause_seconds_sum'],
+        metrics: [{ name: 'jvm_gc_collection_seconds_sum' }, { name: 'jvm_gc_pause_seconds_sum' }, { name: 'java_lang_collection_time', scale: 0.001 }],
         rate: true,
         format: percent,
     },
     ...document.body.dataset.charts.split(' ').filter(Boolean).map(name => ({
         title: titleOf(name),
-        names: [name],
+        metrics: [{ name }],
         rate: name.endsWith('_total'),
         format: formatOf(name),
     })),
 ].map(series => ({ ...series, points: [], last: null }));
 
-const QUERY = SERIES.flatMap(series => series.names).map(name => `name[]=${name}`).join('&');
+const QUERY = SERIES.flatMap(series => series.metrics).map(({ name }) => `name[]=${name}`).join('&');
 
 /** Returns the series that the node has. */
 export const history = () => SERIES.filter(series => series.points.length > 1);
@@ -52,7 +72,7 @@ export async function sample(node) {
     const text = response?.ok ? await response.text().catch(() => '') : '';
     const lines = text.split('\n').filter(line => !line.startsWith('#'));
     for (const series of SERIES) {
-        withHistory(series, `outrigger ${location.pathname} ${node} ${series.names[0]}`, () => add(series, lines));
+        withHistory(series, `outrigger ${location.pathname} ${node} ${series.metrics[0].name}`, () => add(series, lines));
     }
 }
 
@@ -73,18 +93,26 @@ function withHistory(series, key, change) {
     }
 }
 
+/**
+ * Returns the values of the samples of a metric.
+ *
+ * @param {Metric} metric
+ * @param {string[]} lines
+ * @returns {number[]}
+ */
+const valuesOf = ({ name, label = '', scale = 1 }, lines) => lines
+    .filter(line => (line.startsWith(`${name}{`) || line.startsWith(`${name} `)) && line.includes(label))
+    .map(line => scale * Number(line.slice(line.lastIndexOf('}') + 1).trim().split(' ').at(line.includes('}') ? 0 : 1)));
+
 function add(series, lines) {
-    const values = lines
-        .filter(line => series.names.some(name => line.startsWith(`${name}{`) || line.startsWith(`${name} `)))
-        .filter(line => line.includes(series.labels ?? ''))
-        .map(line => Number(line.slice(line.lastIndexOf('}') + 1).trim().split(' ').at(line.includes('}') ? 0 : 1)));
-    if (values.length === 0) {
+    const metric = series.metrics.find(candidate => valuesOf(candidate, lines).length > 0);
+    if (!metric) {
         return;
     }
-    const now = { time: Date.now(), value: values.reduce((sum, value) => sum + value, 0) };
+    const now = { name: metric.name, time: Date.now(), value: valuesOf(metric, lines).reduce((sum, value) => sum + value, 0) };
     const before = series.last;
     series.last = now;
-    if (series.rate && !before) {
+    if (series.rate && before?.name !== now.name) {
         return;
     }
     const value = series.rate ? Math.max(0, ((now.value - before.value) * 1000) / (now.time - before.time)) : now.value;
