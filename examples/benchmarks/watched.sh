@@ -1,16 +1,17 @@
 #!/usr/bin/env bash
 # Compares in real time the CPU time of a node with the sidecar, one with the HTTP server of client_java, and one without a server: idle, and
-# while they are probed and scraped. README.md describes the method. Takes eight minutes after the build. Linux only. Needs JDK 17 and Maven.
+# while they are probed and scraped. The sidecar runs with five checks and 16 shards, and without them.
+# README.md describes the method. Takes eight minutes after the build. Linux only. Needs JDK 17 and Maven.
 #
 # Exits with status 1 if a limit is missed. With --smoke it runs for 15 s, and ignores the limits.
 #
-#   WARM_UP=240 WINDOW=240 CHECKS=0 examples/benchmarks/watched.sh [--smoke]
+#   WARM_UP=240 WINDOW=240 examples/benchmarks/watched.sh [--smoke]
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 case ${1:-} in
-    '') arguments=("${WARM_UP:-240}" "${WINDOW:-240}" "${CHECKS:-0}") ;;
-    --smoke) arguments=(0 15 1 --no-limits) ;;
+    '') arguments=("${WARM_UP:-240}" "${WINDOW:-240}") ;;
+    --smoke) arguments=(0 15 --no-limits) ;;
     *) echo "argument: '$1' (expected: none, or --smoke)" >&2 && exit 2 ;;
 esac
 

@@ -36,15 +36,14 @@ final class NodeProcess {
     }
 
     /** Starts a JVM with default options, which ends with this one. Returns when its server listens. */
-    static NodeProcess start(Server server, int checks) throws IOException {
+    static NodeProcess start(Server server) throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         "-Dslf4j.internal.verbosity=ERROR",
                         WatchedNode.class.getName(),
-                        server.name(),
-                        Integer.toString(checks))
+                        server.name())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         return new NodeProcess(

@@ -18,8 +18,9 @@ import java.util.function.Function;
  */
 public final class RealTimeComparison {
 
-    private static final double MAX_IDLE_RATIO = 1.5;
+    private static final double MAX_PLAIN_IDLE_RATIO = 1.5;
     private static final double MAX_WATCHED_RATIO = 0.75;
+    private static final double MAX_PLAIN_WATCHED_RATIO = 0.6;
     private static final int SCRAPE_INTERVAL_SECONDS = 15;
     private static final int PROBES_PER_SECOND = 2;
     private static final int TURNS_PER_SCRAPE = SCRAPE_INTERVAL_SECONDS * PROBES_PER_SECOND;
@@ -37,19 +38,16 @@ public final class RealTimeComparison {
         this.windowSeconds = windowSeconds;
     }
 
-    /** The arguments are the seconds before the measurement, its seconds, the number of checks, and optionally {@code --no-limits}. */
+    /** The arguments are the seconds before the measurement, its seconds, and optionally {@code --no-limits}. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         RealTimeComparison comparison =
                 new RealTimeComparison(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));
-        int checks = Integer.parseInt(arguments[2]);
         for (Server server : Server.values()) {
-            comparison.idle.put(server, NodeProcess.start(server, checks));
-            comparison.watched.put(server, NodeProcess.start(server, checks));
+            comparison.idle.put(server, NodeProcess.start(server));
+            comparison.watched.put(server, NodeProcess.start(server));
         }
         comparison.run();
-        boolean idleMet = comparison.report("idle", comparison.idle, MAX_IDLE_RATIO);
-        boolean watchedMet = comparison.report("watched", comparison.watched, MAX_WATCHED_RATIO);
-        System.exit((idleMet && watchedMet) || List.of(arguments).contains("--no-limits") ? 0 : 1);
+        System.exit(comparison.report() || List.of(arguments).contains("--no-limits") ? 0 : 1);
     }
 
     private void run() throws IOException, InterruptedException {
@@ -99,7 +97,19 @@ public final class RealTimeComparison {
         TimeUnit.NANOSECONDS.sleep(nanoTime - System.nanoTime());
     }
 
-    private boolean report(String title, Map<Server, NodeProcess> nodes, double limit) throws IOException {
+    /** Prints the results, and returns whether all limits are met. */
+    private boolean report() throws IOException {
+        printThreads("idle", idle);
+        printThreads("watched", watched);
+        System.out.println("sidecar : client_java, above the bare JVM");
+        boolean met = meets("watched, five checks and 16 shards", watched, Server.SIDECAR, MAX_WATCHED_RATIO);
+        met &= meets("watched, without checks", watched, Server.PLAIN_SIDECAR, MAX_PLAIN_WATCHED_RATIO);
+        compare("  idle, five checks and 16 shards", idle, Server.SIDECAR, ThreadTimes::total, "");
+        met &= meets("idle, without checks", idle, Server.PLAIN_SIDECAR, MAX_PLAIN_IDLE_RATIO);
+        return met;
+    }
+
+    private void printThreads(String title, Map<Server, NodeProcess> nodes) throws IOException {
         System.out.printf("%s: CPU time and context switches in %d s%n", title, SCRAPE_INTERVAL_SECONDS);
         for (NodeProcess node : nodes.values()) {
             String name = node.server().name().toLowerCase(Locale.ROOT);
@@ -110,16 +120,23 @@ public final class RealTimeComparison {
                 }
             });
         }
-        System.out.println("  sidecar : client_java, above the bare JVM");
-        compare("    without the JIT compiler", nodes, ThreadTimes::totalWithoutCompilers, "");
-        return compare("    " + title, nodes, ThreadTimes::total, " (expected: <= " + limit + ")") <= limit;
     }
 
-    /** Prints and returns the ratio of the sidecar to client_java's server, above the bare JVM. */
+    private boolean meets(String title, Map<Server, NodeProcess> nodes, Server sidecar, double limit) {
+        double ratio = compare("  " + title, nodes, sidecar, ThreadTimes::total, " (expected: <= " + limit + ")");
+        compare("    without the JIT compiler", nodes, sidecar, ThreadTimes::totalWithoutCompilers, "");
+        return ratio <= limit;
+    }
+
+    /** Prints and returns the ratio of a sidecar to client_java's server, above the bare JVM. */
     private double compare(
-            String title, Map<Server, NodeProcess> nodes, Function<ThreadTimes, Usage> usage, String expected) {
+            String title,
+            Map<Server, NodeProcess> nodes,
+            Server sidecar,
+            Function<ThreadTimes, Usage> usage,
+            String expected) {
         double bare = millis(nodes, Server.BARE, usage);
-        double ours = millis(nodes, Server.SIDECAR, usage) - bare;
+        double ours = millis(nodes, sidecar, usage) - bare;
         double theirs = millis(nodes, Server.CLIENT_JAVA, usage) - bare;
         System.out.printf("%s: %.1f ms : %.1f ms = %.2f%s%n", title, ours, theirs, ours / theirs, expected);
         return ours / theirs;

@@ -5,5 +5,8 @@ enum Server {
     /** No server: the zero line. */
     BARE,
     CLIENT_JAVA,
-    SIDECAR
+    /** The sidecar with five checks and 16 shards. */
+    SIDECAR,
+    /** The sidecar without checks and shards, which client_java's server does not have either. */
+    PLAIN_SIDECAR
 }

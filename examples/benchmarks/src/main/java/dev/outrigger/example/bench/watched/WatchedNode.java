@@ -5,6 +5,10 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.metrics.PrometheusSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.shard.Leadership;
+import dev.outrigger.shard.ShardProvider;
+import dev.outrigger.shard.ShardState;
+import dev.outrigger.shard.ShardStatus;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -12,6 +16,8 @@ import io.prometheus.metrics.exporter.httpserver.HTTPServer;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A node with a client_java registry of 10,000 lines. Prints its port, changes all values for each byte of its input, and ends with its
@@ -21,6 +27,8 @@ public final class WatchedNode {
 
     private static final int SHARDS = 500;
     private static final int LEVELS = 4;
+    private static final int CHECKS = 5;
+    private static final int OPEN_SHARDS = 16;
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Counter requests = Counter.builder()
@@ -42,12 +50,12 @@ public final class WatchedNode {
 
     private WatchedNode() {}
 
-    /** The arguments are the name of a {@link Server}, and the number of checks that a sidecar has. */
+    /** The argument is the name of a {@link Server}. */
     public static void main(String[] arguments) throws IOException {
         WatchedNode node = new WatchedNode();
         int round = 0;
         node.update(round);
-        System.out.println(node.serve(Server.valueOf(arguments[0]), Integer.parseInt(arguments[1])));
+        System.out.println(node.serve(Server.valueOf(arguments[0])));
         while (System.in.read() >= 0) {
             node.update(++round);
         }
@@ -68,7 +76,7 @@ public final class WatchedNode {
     }
 
     /** Returns the port, or 0 if there is no server. */
-    private int serve(Server server, int checks) throws IOException {
+    private int serve(Server server) throws IOException {
         return switch (server) {
             case BARE -> 0;
             case CLIENT_JAVA ->
@@ -78,16 +86,29 @@ public final class WatchedNode {
                         .registry(registry)
                         .buildAndStart()
                         .getPort();
-            case SIDECAR -> startSidecar(checks).address().getPort();
+            case SIDECAR -> withChecksAndShards(sidecar()).start().address().getPort();
+            case PLAIN_SIDECAR -> sidecar().start().address().getPort();
         };
     }
 
-    private OpsSidecar startSidecar(int checks) {
-        OpsSidecarBuilder builder =
-                OpsSidecar.builder("watched").listen("127.0.0.1", 0).metrics(PrometheusSource.of(registry));
-        for (int i = 0; i < checks; i++) {
+    private OpsSidecarBuilder sidecar() {
+        return OpsSidecar.builder("watched").listen("127.0.0.1", 0).metrics(PrometheusSource.of(registry));
+    }
+
+    private static OpsSidecarBuilder withChecksAndShards(OpsSidecarBuilder builder) {
+        for (int i = 0; i < CHECKS; i++) {
             builder.check("check-" + i, CheckOptions.readiness(), HealthResult::healthy);
         }
-        return builder.start();
+        return builder.shards(ShardProvider.of(OPEN_SHARDS, WatchedNode::shardStates));
+    }
+
+    /** Returns healthy shards whose indexes grow, as they do on a node that takes writes. */
+    private static List<ShardState> shardStates() {
+        long index = System.currentTimeMillis();
+        List<ShardState> states = new ArrayList<>();
+        for (int id = 0; id < OPEN_SHARDS; id++) {
+            states.add(new ShardState(id, ShardStatus.HEALTHY, Leadership.LOCAL, 1, index, index));
+        }
+        return states;
     }
 }
