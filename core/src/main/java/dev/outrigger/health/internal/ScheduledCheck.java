@@ -36,6 +36,9 @@ final class ScheduledCheck {
     private final PauseAwareClock clock;
     private final RiseFallCounter counter;
 
+    /** Computed once: each tick needs it, and {@link Duration} multiplies with big numbers. */
+    private final long staleAfterNanos;
+
     private @Nullable TimedCall<HealthResult> call;
     private boolean overdue;
     private boolean hung;
@@ -69,6 +72,7 @@ final class ScheduledCheck {
         this.check = check;
         this.clock = clock;
         this.counter = new RiseFallCounter(options.fall(), options.rise());
+        this.staleAfterNanos = options.staleAfter().toNanos();
         this.dueAt = clock.elapsedNanos();
     }
 
@@ -202,9 +206,7 @@ final class ScheduledCheck {
     }
 
     private boolean checkStaleness(long now) {
-        if (last == null
-                || stale
-                || now - lastActiveNanos <= options.staleAfter().toNanos()) {
+        if (last == null || stale || now - lastActiveNanos <= staleAfterNanos) {
             return false;
         }
         stale = true;

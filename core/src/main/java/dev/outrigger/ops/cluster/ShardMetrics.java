@@ -72,8 +72,10 @@ public final class ShardMetrics {
             return true;
         });
         int[] now = visited.build().toArray();
-        changes = new Changes(changes.arrived() + missing(now, ids), changes.left() + missing(ids, now));
-        ids = now;
+        if (!Arrays.equals(now, ids)) {
+            changes = new Changes(changes.arrived() + missing(now, ids), changes.left() + missing(ids, now));
+            ids = now;
+        }
         if (!calls.hasOverdueCall()) {
             RestartSafety current = calls.call(shardSafety);
             boolean safe = (onlyMember.getAsBoolean() ? current.forOnlyMember() : current).isSafe();
