@@ -1,5 +1,7 @@
 package dev.outrigger.ops.health;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.internal.CheckOutcome;
@@ -11,7 +13,9 @@ import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,8 @@ final class CheckJson {
     /** The schema of the response for a single check. */
     static final JsonSchema NAMED_SCHEMA =
             fields(JsonSchema.object().field("name", JsonSchema.string())).named("NamedCheck");
+
+    private static final String AGE_FIELD = "\"age_ms\":";
 
     private CheckJson() {}
 
@@ -73,6 +79,29 @@ final class CheckJson {
         if (full && check.degrades()) {
             writeAction(json, Explanation.of(check));
         }
+    }
+
+    /**
+     * Returns a document that shows these checks, with their present ages. That is much cheaper than encoding it again, since a probe comes
+     * too seldom for the encoder to become hot. Empty if the host has named a check or a detail like the field of the age.
+     */
+    static Optional<byte[]> replaceAges(byte[] document, List<CheckReport> checks) {
+        String text = new String(document, ISO_8859_1); // Keeps each byte as it is.
+        StringBuilder result = new StringBuilder(text.length());
+        int copied = 0;
+        for (CheckReport check : checks) {
+            int value = text.indexOf(AGE_FIELD, copied) + AGE_FIELD.length();
+            result.append(text.substring(copied, value));
+            copied = value;
+            if (check.last().isPresent()) {
+                result.append(check.age().toMillis());
+                copied = text.indexOf(',', value);
+            }
+        }
+        String rest = text.substring(copied);
+        return rest.contains(AGE_FIELD)
+                ? Optional.empty()
+                : Optional.of(result.append(rest).toString().getBytes(ISO_8859_1));
     }
 
     static void writeAction(JsonWriter json, Explanation explanation) {

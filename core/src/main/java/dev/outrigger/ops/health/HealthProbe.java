@@ -17,11 +17,11 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
 
     @Override
     public Response respond(ProbeResponses responses, ProbeQuery query) {
-        ReportResponses encoded = responses.at(query.detailLevel());
-        if (query.isDefault() && query.includeShards()) {
-            return encoded.health()
+        if (hasEncodedResponse(query)) {
+            ReportResponses.Health encoded = responses.at(query.detailLevel()).health();
+            return encoded.complete()
                     .map(Response.class::cast)
-                    .orElseGet(() -> json(responses, query, responses.report(), encoded.partialHealth()));
+                    .orElseGet(() -> json(responses, query, responses.report(), encoded.partial()));
         }
         HealthReport report = query.checks().applyTo(responses.report());
         List<String> warnings = query.checks().warnings(responses.report());
@@ -47,8 +47,21 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
     }
 
     @Override
+    public boolean renew(ProbeResponses responses, ProbeQuery query, long uptimeNanos) {
+        if (!hasEncodedResponse(query)) {
+            return false;
+        }
+        responses.at(query.detailLevel()).renewHealth(responses.report(), uptimeNanos);
+        return true;
+    }
+
+    @Override
     public VerdictETag etag(ProbeResponses responses) {
         return responses.etags().health();
+    }
+
+    private static boolean hasEncodedResponse(ProbeQuery query) {
+        return query.isDefault() && query.includeShards();
     }
 
     private Response json(

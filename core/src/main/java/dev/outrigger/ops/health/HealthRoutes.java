@@ -31,8 +31,8 @@ import java.util.function.LongSupplier;
  * The probes: {@code /ping}, {@code /healthz}, {@code /health/quick}, {@code /health} alias {@code /livez}, {@code /ready}
  * alias {@code /readyz}, {@code /startup}, and single checks.
  *
- * <p>The responses are encoded when the monitor publishes a report. A request reads them on the event loop, takes no lock,
- * and runs no check. Parameters:
+ * <p>The responses are encoded when the monitor publishes a verdict. A request reads them on the event loop, and renews the results and
+ * ages in its own response if they are outdated. It takes no lock, and runs no check. Parameters:
  *
  * <ul>
  *   <li>{@code ?only=a}, {@code ?exclude=a&exclude=b,c} select checks. The verdict follows from them, the gates, the shards and

@@ -76,9 +76,10 @@ final class LongPolls {
         }
     }
 
-    private static void respond(LongPoll poll, ProbeResponses responses) {
+    private void respond(LongPoll poll, ProbeResponses responses) {
         try {
-            Response response = poll.probe().respond(responses, poll.query());
+            Response response =
+                    poll.probe().respond(responseCache.renewed(responses, poll.probe(), poll.query()), poll.query());
             if (response instanceof AsyncResponse async) {
                 async.stage().whenComplete((result, failure) -> settle(poll.response(), result, failure));
             } else {

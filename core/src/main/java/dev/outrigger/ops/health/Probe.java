@@ -19,6 +19,15 @@ interface Probe {
         return false;
     }
 
+    /**
+     * Renews the encoded response that answers a query, if it is outdated.
+     *
+     * @return false if there is no such response, since the query is answered from the report
+     */
+    default boolean renew(ProbeResponses responses, ProbeQuery query, long uptimeNanos) {
+        return true;
+    }
+
     /** Returns the tag that identifies the current verdict. */
     VerdictETag etag(ProbeResponses responses);
 

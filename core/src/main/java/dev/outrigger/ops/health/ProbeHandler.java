@@ -22,19 +22,15 @@ record ProbeHandler(Probe probe, ProbeResponseCache responseCache, LongPolls lon
 
     @Override
     public Response handle(Request request) {
-        ProbeResponses responses = responseCache.latestForProbe();
         ProbeQuery query = ProbeQuery.of(request, probe.listsShards());
+        ProbeResponses responses = responseCache.latestForProbe(query.detailLevel());
         Optional<Duration> wait = requestedWait(request);
         // OPTIONS asks for the methods of the path, not for its verdict. A verdict over selected checks has no ETag.
         boolean mayWait = wait.isPresent() && request.method() != Method.OPTIONS;
         if (mayWait && query.checks().isAll() && matchesETag(request, probe.etag(responses))) {
             return longPolls.add(probe, query, responses, wait.get());
         }
-        return probe.respond(
-                probe.showsTimes(responses)
-                        ? responseCache.withCurrentTimes(responses, query.detailLevel())
-                        : responses,
-                query);
+        return probe.respond(responseCache.renewed(responses, probe, query), query);
     }
 
     private static boolean matchesETag(Request request, VerdictETag tag) {

@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the responses for the latest report. They are encoded on the thread that publishes the report, and a request
- * reads them with one volatile read. Also detects on the event loop that the monitor has stopped working, and
+ * Holds the responses for the latest report. A new verdict is encoded on the thread that publishes it. New results and ages with the same
+ * verdict are encoded for the probes that ask for them. Also detects on the event loop that the monitor has stopped working, and
  * publishes that itself, without a lock.
  */
 final class ProbeResponseCache {
@@ -35,16 +35,13 @@ final class ProbeResponseCache {
     /** Long enough that no busy machine is the cause, since the event loop works all that time. */
     private static final long DEAD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** How old the uptime and the ages of checks in a response may be. */
-    private static final long MAX_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
-
     private final HealthMonitor monitor;
     private final HealthJson healthJson;
     private final AtomicReference<ProbeResponses> latest;
     private volatile Runnable onChange = () -> {};
 
-    /** Whether a probe has come since the last report. */
-    private volatile boolean probed = true;
+    /** The detail level of the first probe since the last report; null if none has come. */
+    private volatile @Nullable DetailLevel probed;
 
     /** The responses for a dead monitor. */
     private volatile @Nullable ProbeResponses dead;
@@ -63,12 +60,6 @@ final class ProbeResponseCache {
 
     /** Whether the JVM was paused since the monitor last worked. Used on the event loop only. */
     private boolean paused;
-
-    /** By the ordinal of the detail level. Used on the event loop only. */
-    private final @Nullable Aged[] aged = new Aged[DetailLevel.values().length];
-
-    /** Responses that were encoded again after their publication. */
-    private record Aged(ProbeResponses published, ProbeResponses responses) {}
 
     ProbeResponseCache(HealthMonitor monitor, HealthJson healthJson) {
         this.monitor = monitor;
@@ -95,10 +86,10 @@ final class ProbeResponseCache {
         return requireNonNull(latest.get());
     }
 
-    /** Returns the latest responses, and has those of the next report encoded in advance. */
-    ProbeResponses latestForProbe() {
-        if (!probed) {
-            probed = true;
+    /** Returns the latest responses, and has {@code /ready} of the next report encoded in advance. */
+    ProbeResponses latestForProbe(DetailLevel detailLevel) {
+        if (probed == null) {
+            probed = detailLevel;
         }
         return latest();
     }
@@ -110,31 +101,25 @@ final class ProbeResponseCache {
     }
 
     /**
-     * Returns responses whose uptime and ages are less than a second old. The monitor publishes only changes, so this encodes them
-     * again, about once a second, and after a report that was not encoded. Large ones are returned as they are, since the
-     * monitor renews them after each tick. Called on the event loop.
+     * Returns responses that answer a query with the latest results, and with times that are less than a second old. Large ones are
+     * returned as they are, since the monitor renews them after each tick. Called on the event loop.
      */
-    @SuppressWarnings("ReferenceEquality") // Each publication has its own responses.
-    ProbeResponses withCurrentTimes(ProbeResponses published, DetailLevel detailLevel) {
-        if (published.large()) {
+    ProbeResponses renewed(ProbeResponses published, Probe probe, ProbeQuery query) {
+        if (!probe.showsTimes(published)
+                || published.large()
+                || published.report().monitor() != MonitorState.RUNNING) {
             return published;
         }
-        Aged known = aged[detailLevel.ordinal()];
-        ProbeResponses responses = known != null && known.published() == published ? known.responses() : published;
-        if ((!isOld(responses) && responses.encoded()) || published.report().monitor() != MonitorState.RUNNING) {
-            return responses;
-        }
         try {
-            responses = published.at(Duration.ofNanos(monitor.uptimeNanos()), detailLevel, healthJson);
-            aged[detailLevel.ordinal()] = new Aged(published, responses);
+            long uptimeNanos = monitor.uptimeNanos();
+            return probe.renew(published, query, uptimeNanos) ? published : published.at(Duration.ofNanos(uptimeNanos));
         } catch (OutOfMemoryError e) {
-            // The verdict is still true.
+            return published; // The verdict is still true.
         }
-        return responses;
     }
 
     private boolean isOld(ProbeResponses responses) {
-        return monitor.uptimeNanos() - responses.report().uptime().toNanos() >= MAX_AGE_NANOS;
+        return monitor.uptimeNanos() - responses.report().uptime().toNanos() >= ReportResponses.MAX_AGE_NANOS;
     }
 
     /**
@@ -206,9 +191,15 @@ final class ProbeResponseCache {
             boolean sameHeartbeat = report.heartbeat() == previous.report().heartbeat();
             HealthReport next =
                     sameHeartbeat ? report.withMonitor(previous.report().monitor()) : report;
-            return probed ? previous.next(next, healthJson) : previous.nextOnRequest(next, healthJson);
+            ProbeResponses responses = previous.nextOnRequest(next, healthJson);
+            DetailLevel detailLevel = probed;
+            if (detailLevel != null) {
+                // Without the memory for a response the publication fails, and the node soon gets no traffic.
+                responses.at(detailLevel).renewReady(next, next.uptime().toNanos());
+            }
+            return responses;
         });
-        probed = false;
+        probed = null;
     }
 
     private void replace(UnaryOperator<ProbeResponses> change) {

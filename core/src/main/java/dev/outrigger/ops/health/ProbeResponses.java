@@ -8,11 +8,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * All responses to probes without parameters, encoded once for one report. Immutable. The response of {@code
+ * All responses to probes without parameters, for one report. Safe for use by any thread. The response of {@code
  * /health/quick} is reused from the previous report if it has not changed, so that the transport does not encode it
  * again.
  *
- * @param encoded false if the responses with the full report are those of an earlier report with the same verdicts
  * @param large whether the report is too large to be encoded on the event loop
  */
 record ProbeResponses(
@@ -22,7 +21,6 @@ record ProbeResponses(
         ReportResponses full,
         CompleteResponse quick,
         CompleteResponse startup,
-        boolean encoded,
         boolean large) {
 
     /** The tags of the current verdicts. */
@@ -32,12 +30,11 @@ record ProbeResponses(
         return new ProbeResponses(
                 report,
                 tags,
-                ReportResponses.of(report, healthJson, DetailLevel.SUMMARY, tags),
-                ReportResponses.of(report, healthJson, DetailLevel.FULL, tags),
+                new ReportResponses(report, healthJson, DetailLevel.SUMMARY, tags),
+                new ReportResponses(report, healthJson, DetailLevel.FULL, tags),
                 quick,
                 Response.json(report.started() ? 200 : 503, healthJson.startup(report))
                         .withHeader("ETag", tags.startup().headerValue()),
-                true,
                 ReportSize.isLarge(report));
     }
 
@@ -63,7 +60,7 @@ record ProbeResponses(
 
     /**
      * Returns the responses for a new report as {@link #next} does, but encodes nothing if the node is ready, no verdict has changed and the report is small.
-     * Then only responses that show checks are outdated, and {@link #at(Duration, DetailLevel, HealthJson)} encodes them on request.
+     * Then only responses that show checks are outdated, and {@link ReportResponses} renews them on request.
      */
     ProbeResponses nextOnRequest(HealthReport newReport, HealthJson healthJson) {
         boolean same = !newReport.checks().isEmpty()
@@ -73,7 +70,7 @@ record ProbeResponses(
                 && healthVerdict(report).equals(healthVerdict(newReport))
                 && !ReportSize.isLarge(newReport);
         return same
-                ? new ProbeResponses(newReport, etags, summary, full, quick, startup, false, false)
+                ? new ProbeResponses(newReport, etags, summary, full, quick, startup, false)
                 : next(newReport, healthJson);
     }
 
@@ -88,21 +85,16 @@ record ProbeResponses(
         return new ProbeResponses(
                 report.withMonitor(state),
                 new ETags(health.etags.health(), dead.etags.ready(), dead.etags.quick(), etags.startup()),
-                health.summary.withReady(dead.summary.ready()),
-                health.full.withReady(dead.full.ready()),
+                health.summary.withReadyOf(dead.summary),
+                health.full.withReadyOf(dead.full),
                 dead.quick,
                 startup,
-                encoded,
                 large);
     }
 
-    /** Returns these responses with the same verdicts at a later uptime. Only those of one detail level are encoded again. */
-    ProbeResponses at(Duration uptime, DetailLevel detailLevel, HealthJson healthJson) {
-        HealthReport later = report.at(uptime);
-        ReportResponses responses = ReportResponses.of(later, healthJson, detailLevel, etags);
-        return detailLevel == DetailLevel.FULL
-                ? new ProbeResponses(later, etags, summary, responses, quick, startup, true, large)
-                : new ProbeResponses(later, etags, responses, full, quick, startup, true, large);
+    /** Returns these responses with their report at a later uptime. Encodes nothing. */
+    ProbeResponses at(Duration uptime) {
+        return new ProbeResponses(report.at(uptime), etags, summary, full, quick, startup, large);
     }
 
     ReportResponses at(DetailLevel detailLevel) {

@@ -35,6 +35,15 @@ record ReadyProbe(HealthJson healthJson, String title, TrafficLatch traffic) imp
     }
 
     @Override
+    public boolean renew(ProbeResponses responses, ProbeQuery query, long uptimeNanos) {
+        if (!query.isDefault()) {
+            return false;
+        }
+        responses.at(query.detailLevel()).renewReady(responses.report(), uptimeNanos);
+        return true;
+    }
+
+    @Override
     public VerdictETag etag(ProbeResponses responses) {
         return responses.etags().ready();
     }

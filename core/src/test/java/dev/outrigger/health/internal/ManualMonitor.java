@@ -31,6 +31,22 @@ public final class ManualMonitor {
         healthMonitor.tick();
     }
 
+    /** Advances the time, and counts the ticks of a monitor that sleeps as long as it wants to. Calls end at once, and wake it together. */
+    public int countWakeUps(Duration duration) {
+        int wakeUps = 0;
+        long remaining = duration.toNanos();
+        long sleep = healthMonitor.tick();
+        while (sleep <= remaining) {
+            clock.advance(Duration.ofNanos(sleep));
+            remaining -= sleep;
+            long requested = healthMonitor.tick();
+            wakeUps++;
+            sleep = executor.queuedCount() > 0 ? 0 : requested;
+            executor.runAll();
+        }
+        return wakeUps;
+    }
+
     /** Advances the time. The monitor ticks, but its calls do not run. */
     public void advance(Duration duration) {
         for (Duration remaining = duration; remaining.compareTo(Duration.ZERO) > 0; remaining = remaining.minus(STEP)) {

@@ -20,6 +20,7 @@ import dev.outrigger.ops.ManualScheduler;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Sends requests to the health routes of a {@link ManualMonitor}, like a transport. */
@@ -31,7 +32,7 @@ public final class ProbeClient {
     final HealthRoutes routes;
     private final RouteTable table;
 
-    /** Runs each time a report is encoded. */
+    /** Runs each time the document of {@code /health} or {@code /ready} is encoded. */
     Runnable onEncode = () -> {};
 
     ProbeClient(HealthMonitorBuilder builder) {
@@ -42,6 +43,12 @@ public final class ProbeClient {
             byte[] health(HealthReport report, DetailLevel detailLevel) {
                 onEncode.run();
                 return super.health(report, detailLevel);
+            }
+
+            @Override
+            byte[] ready(HealthReport report, DetailLevel detailLevel, List<String> warnings) {
+                onEncode.run();
+                return super.ready(report, detailLevel, warnings);
             }
         };
         routes = HealthRoutes.of(json, monitor.healthMonitor, lane, loop, monitor.clock);
