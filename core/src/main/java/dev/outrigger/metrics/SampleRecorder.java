@@ -54,7 +54,7 @@ final class SampleRecorder implements SampleWriter {
                 more = cursor.writeNext(recorder);
             } catch (Throwable e) { // The host's code: even an Error must only cost this sample, or those after it.
                 recorder.samples.keepFirst(size);
-                failure = failure == null ? e : failure;
+                failure = failure == null || e instanceof OutOfMemoryError ? e : failure;
                 more = items != null && !(e instanceof VirtualMachineError);
             }
             if (more && steps >= MAX_SAMPLES) {

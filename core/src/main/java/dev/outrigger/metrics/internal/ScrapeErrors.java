@@ -8,6 +8,7 @@ import dev.outrigger.metrics.internal.model.FixedLabels;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
 import dev.outrigger.metrics.internal.model.Samples;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +72,10 @@ final class ScrapeErrors {
     /** Counts an error, and logs it if it is new. */
     void recordFailure(Failure failure, Throwable cause) {
         SourceErrors errors = sources.get(failure.source());
-        if (errors != null && errors.fail(failure)) {
-            // An MBean server wraps the error of a getter.
-            boolean memory = cause instanceof OutOfMemoryError
-                    || (cause instanceof RuntimeErrorException wrapper
-                            && wrapper.getTargetError() instanceof OutOfMemoryError);
+        // An MBean server wraps the error of a getter.
+        Throwable error = cause instanceof RuntimeErrorException wrapper ? wrapper.getTargetError() : cause;
+        boolean memory = error instanceof OutOfMemoryError;
+        if (errors != null && errors.fail(failure, memory)) {
             LogEntry.warn(LOG)
                     .with("source", failure.source())
                     .with("subject", failure.subject())
@@ -145,25 +145,31 @@ final class ScrapeErrors {
         /** The errors that were logged, each with the last collection that had it. */
         final Map<Failure, Long> failing = new ConcurrentHashMap<>();
 
-        /** This and the next field are guarded by this object. */
+        /** This and the next fields are guarded by this object. */
         private long collections;
 
         private int logEventsLeft = LOG_BURST;
+
+        /** The errors that were logged as a lack of memory. That is news even for a family that fails already. */
+        private final Set<Failure> outOfMemory = new HashSet<>();
 
         SourceErrors(String source) {
             this.labels = FixedLabels.of(List.of("source"), List.of(source));
         }
 
         /** Returns whether the error is to be logged. If there are too many now, it is logged in a later scrape. */
-        synchronized boolean fail(Failure failure) {
+        synchronized boolean fail(Failure failure, boolean memory) {
             count.increment();
             if (failing.replace(failure, collections) != null) {
-                return false;
+                return memory && outOfMemory.add(failure);
             }
             boolean logged = failure.stage() == Stage.COLLECT || (logEventsLeft > 0 && failing.size() < MAX_REMEMBERED);
             if (logged) {
                 logEventsLeft = Math.max(0, logEventsLeft - 1);
                 failing.put(failure, collections);
+                if (memory) {
+                    outOfMemory.add(failure);
+                }
             }
             return logged;
         }
@@ -177,6 +183,7 @@ final class ScrapeErrors {
             collections++;
             logEventsLeft = Math.min(LOG_BURST, logEventsLeft + 1);
             failing.values().removeIf(last -> collections - last > COLLECTIONS_REMEMBERED);
+            outOfMemory.retainAll(failing.keySet());
         }
     }
 }

@@ -21,7 +21,6 @@ import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.Metadata;
-import dev.outrigger.metrics.internal.model.RecordedSamples;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
 import dev.outrigger.ops.LaneExecutor;
@@ -42,7 +41,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
@@ -222,7 +220,7 @@ class MetricsRouteTest {
 
     @Test
     void aLackOfMemoryWhileWritingIsAnsweredAtOnceAndLoggedOnceAsThat() {
-        Route route = route(withoutMemoryAtItsEnd());
+        Route route = route(withoutMemoryWhileWritten());
 
         for (int i = 0; i < 3; i++) {
             assertThatExceptionOfType(CompletionException.class)
@@ -238,7 +236,7 @@ class MetricsRouteTest {
 
     @Test
     void aLackOfMemoryAfterTheFirstPieceIsLoggedAsThat() throws Exception {
-        Response response = answer(route(many(100_000), withoutMemoryAtItsEnd()), FakeScrapeRequest.get());
+        Response response = answer(route(many(100_000), withoutMemoryWhileWritten()), FakeScrapeRequest.get());
 
         assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> drained(response));
         assertThat(log.lines()).singleElement().asString().contains("out of memory (Java heap space)");
@@ -260,16 +258,26 @@ class MetricsRouteTest {
         assertThat(log.lines()).hasSize(2).allMatch(line -> line.contains("out of memory"));
     }
 
-    /** Stands for an error that belongs to no family, such as that of a buffer that cannot grow. */
-    private static MetricFamily withoutMemoryAtItsEnd() {
-        return family(new Samples() {
-            @Override
-            public SampleReader read(int suffixes, Consumer<Throwable> losses) {
-                return new RecordedSamples(MetricType.GAUGE, 0).read(suffixes, losses);
+    @Test
+    void aLackOfMemoryIsLoggedForAFamilyThatFailsAlready() throws Exception {
+        Route route = route(MetricFamily.gauge("bad", "", () -> {
+            if (collections.get() == 1) {
+                throw new IllegalStateException();
             }
+            throw new OutOfMemoryError();
+        }));
 
+        for (int i = 0; i < 3; i++) {
+            answer(route, FakeScrapeRequest.get());
+        }
+
+        assertThat(log.lines()).hasSize(2).last().asString().contains("out of memory");
+    }
+
+    private static MetricFamily withoutMemoryWhileWritten() {
+        return family((suffixes, losses) -> new SampleReader(suffixes, losses) {
             @Override
-            public void served(boolean withNativeBuckets) {
+            protected boolean readStep() {
                 throw new OutOfMemoryError("Java heap space");
             }
         });

@@ -28,7 +28,7 @@ public abstract class SampleReader {
         this.losses = losses;
     }
 
-    /** Returns the next sample, which is valid until the next call, or null after the last. Does not throw. */
+    /** Returns the next sample, which is valid until the next call, or null after the last. */
     public final @Nullable Sample next() {
         while (position < size || nextStep()) {
             Sample sample = step[position++];
@@ -72,9 +72,9 @@ public abstract class SampleReader {
         while (size == 0 && !ended) {
             try {
                 ended = !readStep();
-            } catch (RuntimeException | Error e) { // Even a missing method of a library must only affect this family.
+            } catch (RuntimeException | LinkageError e) {
+                // Other errors may not repeat. The writer would then get other samples than the repair has checked.
                 size = 0;
-                ended = e instanceof Error;
                 losses.accept(e);
             }
         }

@@ -110,9 +110,14 @@ public final class FamilyMerger {
         String name = family.metadata().base();
         List<Sample> copies = new ArrayList<>();
         SampleReader reader = family.read(error -> failed.putIfAbsent(name, new FailedFamily(name, error)));
-        for (Sample sample = reader.next(); sample != null; sample = reader.next()) {
-            sample.typed = false; // A merged family rather loses its type than a sample.
-            copies.add(sample.copy());
+        try {
+            for (Sample sample = reader.next(); sample != null; sample = reader.next()) {
+                sample.typed = false; // A merged family rather loses its type than a sample.
+                copies.add(sample.copy());
+            }
+        } catch (OutOfMemoryError e) {
+            copies.clear();
+            failed.put(name, new FailedFamily(name, e));
         }
         return copies;
     }
