@@ -44,6 +44,9 @@ public final class JmxBean {
     /** Those that are asked for in one call. The others threw: that call would hide why, and run their getters a second time. */
     private String[] together = {};
 
+    /** The same as {@link #attributes}, if the host has excluded some. */
+    private Set<String> wanted = Set.of();
+
     private int scrapesLeft;
 
     /** Creates the memory of an MBean that was not read yet. */
@@ -111,8 +114,8 @@ public final class JmxBean {
         }
         List<Attribute> values = new ArrayList<>(attributes.length);
         Throwable fault = readTogether(server, values);
-        if (values.size() > together.length) { // Some MBeans return all attributes, whatever they are asked for.
-            values.removeIf(value -> selection.excludes(name, value.getName()));
+        if (!wanted.isEmpty()) { // Some MBeans return all attributes, whatever they are asked for.
+            values.removeIf(value -> !wanted.contains(value.getName()));
         }
         JmxValues numbers = new JmxValues(name, names);
         for (String attribute : missing(values)) {
@@ -153,6 +156,7 @@ public final class JmxBean {
         }
         attributes = numeric.toArray(new String[0]);
         together = attributes;
+        wanted = selection.excludesAttributesOf(name) ? numeric : Set.of();
         boolean fixed = "true".equals(info.getDescriptor().getFieldValue(JMX.IMMUTABLE_INFO_FIELD));
         scrapesLeft = (fixed ? SCRAPES_UNTIL_REFRESH_OF_FIXED : SCRAPES_UNTIL_REFRESH) - 1;
     }

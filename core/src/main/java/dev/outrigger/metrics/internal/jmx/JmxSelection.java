@@ -58,6 +58,10 @@ public final class JmxSelection {
         return names;
     }
 
+    boolean excludesAttributesOf(ObjectName bean) {
+        return excludedAttributes.stream().anyMatch(each -> each.beans.apply(bean));
+    }
+
     boolean excludes(ObjectName bean, String attribute) {
         return excludedAttributes.stream()
                 .anyMatch(each ->
