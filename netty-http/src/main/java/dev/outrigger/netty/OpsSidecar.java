@@ -160,13 +160,15 @@ public final class OpsSidecar implements AutoCloseable {
      * not wait again. Use it if a framework stops the host's servers: call this before it does, and close the sidecar afterwards. Liveness
      * probes and scrapes are then answered until the end.
      *
-     * <p>An interrupt ends the delay early, and stays set. In a handler, and elsewhere on the event loop, this only drains.
+     * <p>An interrupt ends only this wait, and stays set. In a handler, and elsewhere on the event loop, this only drains.
      */
     public void drainAndWait() {
         if (mustNotWait()) {
             drain();
         } else if (drainOnce(parts.drainDelay)) {
             Thread.currentThread().interrupt();
+        } else {
+            drained.countDown();
         }
     }
 
@@ -206,6 +208,7 @@ public final class OpsSidecar implements AutoCloseable {
             return;
         }
         boolean interrupted = drainOnce(delay);
+        drained.countDown();
         attempt(() -> parts.cluster.close(IN_FLIGHT_TIMEOUT));
         runShutdownHooks();
         attempt(() -> parts.server.close(IN_FLIGHT_TIMEOUT));
@@ -226,9 +229,7 @@ public final class OpsSidecar implements AutoCloseable {
     }
 
     private boolean drainOnce(Duration delay) {
-        boolean interrupted = drained.getCount() == 0 ? Thread.interrupted() : drainFor(delay);
-        drained.countDown();
-        return interrupted;
+        return drained.getCount() == 0 ? Thread.interrupted() : drainFor(delay);
     }
 
     /** Drains, and gives load balancers time to notice. Returns whether the thread was interrupted, and clears that flag. */

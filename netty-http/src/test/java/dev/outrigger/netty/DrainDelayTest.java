@@ -72,6 +72,16 @@ final class DrainDelayTest {
     }
 
     @Test
+    void anInterruptedWaitLeavesTheDelayToTheClose() {
+        OpsSidecar sidecar = builder().drainDelay(Duration.ofHours(1)).start();
+        Thread.currentThread().interrupt();
+        sidecar.drainAndWait();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(waits(() -> sidecar.close(Duration.ofMillis(20)))).isTrue();
+    }
+
+    @Test
     void aCloseEndsTheWaitOfAnotherThread() {
         OpsSidecar sidecar = builder().drainDelay(Duration.ofHours(1)).start();
         Thread waiting = new Thread(sidecar::drainAndWait);
