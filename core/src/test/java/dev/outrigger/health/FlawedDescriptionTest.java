@@ -87,6 +87,18 @@ final class FlawedDescriptionTest {
     }
 
     @Test
+    void aListBeyondTheLimitIsOmitted() {
+        List<Integer> many = Collections.nCopies(5_000, 1);
+
+        assertThat(SLOW.withDetail("a", many).withDetail("b", many).details()).containsEntry("b", "(omitted)");
+    }
+
+    @Test
+    void anArrayOfCharactersShowsOnlyItsLength() {
+        assertThat(SLOW.withDetail("key", new char[3]).details()).containsEntry("key", "(array of length 3)");
+    }
+
+    @Test
     void aGateClosesWithoutAReason() {
         ReadinessGate gate = ReadinessGate.closed("recovery", missing);
         gate.progress(1, 2, missing);

@@ -79,6 +79,9 @@ public final class DetailSanitizer {
         if (source == null || source instanceof Boolean) {
             return source;
         }
+        if (source instanceof byte[] || source instanceof char[]) { // Such arrays often hold a secret.
+            return "(array of length " + Array.getLength(source) + ")";
+        }
         try {
             return copyOf(source.getClass().isArray() ? elements(source) : source);
         } catch (Throwable e) { // The host's list, map or number.
@@ -90,8 +93,11 @@ public final class DetailSanitizer {
         if (source instanceof Number number) {
             return number(number);
         }
-        boolean hasRoom = depth < MAX_DEPTH && valuesLeft > 0;
-        return hasRoom && (source instanceof Map || source instanceof List) ? nested(source) : text(source);
+        boolean hasParts = source instanceof Map || source instanceof List;
+        if (hasParts && valuesLeft <= 0) {
+            return "(omitted)"; // Its text could have megabytes.
+        }
+        return hasParts && depth < MAX_DEPTH ? nested(source) : text(source);
     }
 
     private static List<@Nullable Object> elements(Object array) {
