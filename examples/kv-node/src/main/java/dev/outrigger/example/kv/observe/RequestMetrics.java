@@ -37,6 +37,8 @@ public final class RequestMetrics implements RequestObserver {
     public void onReply(String operation, long nanos, boolean failed) {
         requests.labels(operation).inc();
         errors.labels(operation).inc(failed ? 1 : 0); // The series starts at 0, or rate() would miss the first error.
-        durations.labels(operation).observe(nanos / NANOS_PER_MS);
+        if (nanos > 0 || !failed) { // Refusals would make an overloaded node look fast.
+            durations.labels(operation).observe(nanos / NANOS_PER_MS);
+        }
     }
 }
