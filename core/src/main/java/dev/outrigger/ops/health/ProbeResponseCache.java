@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the responses for the latest report. A new verdict is encoded on the thread that publishes it. New results and ages with the same
- * verdict are encoded for the probes that ask for them. Also detects on the event loop that the monitor has stopped working, and
+ * verdict are encoded for the probes that ask for them. After any probe, {@code /ready} is encoded with the next report, which shows
+ * that the node still has memory. Also detects on the event loop that the monitor has stopped working, and
  * publishes that itself, without a lock.
  */
 final class ProbeResponseCache {

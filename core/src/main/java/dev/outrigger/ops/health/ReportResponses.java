@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The responses that show the checks, for one detail level. Reports with the same verdicts share an instance. Each response is renewed
- * on its own, so that one that nobody reads costs nothing.
+ * on its own, so that a probe does not pay for the others.
  *
  * <p>Safe for use by any thread. If two threads renew a response at once and the older report wins, the next request renews it again.
  */
