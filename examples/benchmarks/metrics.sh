@@ -105,7 +105,9 @@ for count in "${tables[@]}"; do
     sleep 0.5 # The two servers are scraped in turn.
     scrape $their_port "$scrapes" --rate 60/m >"$work/theirs"
     wait "$client"
-    judge "time to the last byte" "$(median "$work/ours")" "$(median "$work/theirs")" 0.4
+    # In a small scrape, the request and the collection take most of the time on both sides.
+    if ((count < 100)); then limit=1; else limit=0.4; fi
+    judge "time to the last byte" "$(median "$work/ours")" "$(median "$work/theirs")" "$limit"
     end_nodes
 done
 exit $code

@@ -75,9 +75,17 @@ public final class HealthMetrics {
                 MetricType.GAUGE,
                 prefix + "_lifecycle",
                 "The life cycle of the node: 1 for the current state.",
-                StatusRoute::lifecycles,
-                state -> Labels.of("state", state),
-                state -> state.equals(current) ? 1 : 0);
+                () -> State.ALL,
+                State::labels,
+                state -> state.name.equals(current) ? 1 : 0);
+    }
+
+    /** A state of the life cycle. The first scrape encodes the labels for all others. */
+    private record State(String name, Labels labels) {
+
+        static final List<State> ALL = StatusRoute.lifecycles().stream()
+                .map(name -> new State(name, Labels.of("state", name)))
+                .toList();
     }
 
     private MetricFamily gates(List<GateReport> gates) {

@@ -65,7 +65,8 @@ record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, D
 
     /** Returns when a scrape without a response gets a 503, which the scraper can report before it gives up. */
     Duration timeToRespond() {
-        return timeout.minus(timeout.minus(timeToCollect()).dividedBy(5));
+        // Not Duration.dividedBy(), whose BigDecimal is slow in code that runs once in a scrape.
+        return timeout.minusNanos((timeout.toNanos() - timeToCollect().toNanos()) / 5);
     }
 
     private static double seconds(String text) {
