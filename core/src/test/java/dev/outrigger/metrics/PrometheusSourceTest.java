@@ -186,6 +186,19 @@ class PrometheusSourceTest {
     }
 
     @Test
+    void utf8LabelNamesStayWhenTheLabelsOfAnEarlierScrapeAreUsed() {
+        Gauge used = Gauge.builder().name("used").labelNames("a.b").register(registry);
+        used.labelValues("1");
+        used.labelValues("2");
+        PrometheusSource source = PrometheusSource.of(registry, false);
+        assertThat(text(source)).contains("used{a_b=\"2\"} 0");
+        assertThat(render(ExpositionFormat.TEXT_UTF8, source)).contains("used{\"a.b\"=\"2\"} 0");
+
+        used.remove("1");
+        assertThat(render(ExpositionFormat.TEXT_UTF8, source)).contains("used{\"a.b\"=\"2\"} 0");
+    }
+
+    @Test
     void strictReadersTakeEveryType() throws Exception {
         registerEveryType();
         PrometheusSource source = PrometheusSource.of(registry, true);

@@ -92,6 +92,11 @@ final class DataPointLabels implements LabelSet {
     }
 
     @Override
+    public boolean hasHostNames() {
+        return (changed == null ? known : changed).hasRenamedLabels();
+    }
+
+    @Override
     public String value(int index) {
         return labels.getValue(index);
     }

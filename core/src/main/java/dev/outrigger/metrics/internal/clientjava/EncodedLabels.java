@@ -25,6 +25,7 @@ final class EncodedLabels {
     private int[] ends;
 
     private int size;
+    private boolean renamedLabels;
 
     EncodedLabels(int series) {
         this.text = new Utf8Buffer(32 * series);
@@ -34,6 +35,11 @@ final class EncodedLabels {
 
     int size() {
         return size;
+    }
+
+    /** Returns whether the text of some series may have other names than the host wrote. */
+    boolean hasRenamedLabels() {
+        return renamedLabels;
     }
 
     private int stringsEnd(int series) {
@@ -71,6 +77,7 @@ final class EncodedLabels {
         for (int i = 0; i < labels.size(); i++) {
             strings[at + 2 * i] = labels.getName(i);
             strings[at + 2 * i + 1] = labels.getValue(i);
+            renamedLabels |= !labels.getName(i).equals(checked.name(i));
         }
         checked.writeTo(text);
         end(end);
@@ -84,6 +91,7 @@ final class EncodedLabels {
         reserveStrings(end);
         System.arraycopy(other.strings, from, strings, at, end - at);
         other.write(series, text);
+        renamedLabels |= other.renamedLabels;
         end(end);
     }
 

@@ -104,6 +104,11 @@ public final class FixedLabels implements LabelSet {
     }
 
     @Override
+    public boolean hasHostNames() {
+        return !hostNames.equals(names);
+    }
+
+    @Override
     public String value(int index) {
         return values.get(index);
     }

@@ -14,6 +14,11 @@ public interface LabelSet {
         return name(index);
     }
 
+    /** Returns whether a {@link #hostName} may differ from its {@link #name}. */
+    default boolean hasHostNames() {
+        return false;
+    }
+
     String value(int index);
 
     /**

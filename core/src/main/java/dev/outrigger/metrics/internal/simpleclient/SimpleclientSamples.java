@@ -101,7 +101,7 @@ final class SimpleclientSamples implements Samples {
             if (next >= prefetched) {
                 prefetch();
             }
-            SampleSuffix suffix = suffixOf(next);
+            SampleSuffix suffix = knownSuffixes[next];
             MetricFamilySamples.Sample given = samples.get(next++);
             Sample sample = add(suffix, labels.set(given.labelNames, given.labelValues), given.value);
             if (suffix == null) {

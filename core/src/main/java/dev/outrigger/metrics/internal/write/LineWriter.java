@@ -79,12 +79,10 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
 
     private void writeLine(Utf8Buffer out, Sample sample) {
         byte[] name = sample.suffix == null ? family.nameOf(sample).getBytes(UTF_8) : nameWith(sample.suffix);
-        if (utf8Names) {
-            writeUtf8Series(out, name, sample);
-        } else if (sample.lastLabel == null) {
-            writeSeries(out, name, sample.labels);
-        } else {
-            writeSeries(out, name, sample.labels, sample.lastLabel);
+        if (sample.lastLabel != null) {
+            writeSeries(out, name, sample, sample.lastLabel);
+        } else if (beginSeries(out, name, sample)) {
+            out.put('}');
         }
         out.put(' ');
         if (sample.largeValue == 0) {
@@ -98,54 +96,57 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
         out.put('\n');
     }
 
-    private static void writeSeries(Utf8Buffer out, byte[] name, LabelSet labels) {
-        out.put(name);
-        if (labels.size() > 0) {
-            out.put('{');
-            labels.writeTo(out);
-            out.put('}');
-        }
-    }
-
-    private void writeSeries(Utf8Buffer out, byte[] name, LabelSet labels, FixedLabels lastLabel) {
+    private void writeSeries(Utf8Buffer out, byte[] name, Sample sample, FixedLabels lastLabel) {
         if (sharedStart.size() == 0) {
-            sharedStart.put(name);
-            sharedStart.put('{');
-            if (labels.size() > 0) {
-                labels.writeTo(sharedStart);
-                sharedStart.put(',');
-            }
+            boolean inBraces = beginSeries(sharedStart, name, sample);
+            sharedStart.put(inBraces ? ',' : '{');
         }
         out.put(sharedStart, 0, sharedStart.size());
-        lastLabel.writeTo(out);
+        writeLabels(out, lastLabel);
         out.put('}');
     }
 
     /**
-     * Writes <code>{"a.b","c.d"="1"}</code> for what is {@code a_b{c_d="1"}} otherwise.
+     * Writes the name and the labels, and returns whether a brace is open. With UTF-8 names, {@code a_b{c_d="1"}} may be
+     * <code>{"a.b","c.d"="1"}</code>.
      *
      * @see <a href="https://prometheus.io/docs/instrumenting/escaping_schemes/">Escaping schemes</a>
      */
-    private void writeUtf8Series(Utf8Buffer out, byte[] name, Sample sample) {
+    private boolean beginSeries(Utf8Buffer out, byte[] name, Sample sample) {
         boolean inBraces = quoted && sample.suffix != null;
         if (inBraces) {
             out.put('{');
         }
         out.put(name);
-        for (int i = 0; i < sample.labelCount(); i++) {
-            out.put(inBraces ? ',' : '{');
-            inBraces = true;
-            String label = sample.labelName(i, true);
-            if (Names.isLabel(label)) {
-                out.ascii(label);
+        if (sample.labels.size() == 0) {
+            return inBraces;
+        }
+        out.put(inBraces ? ',' : '{');
+        writeLabels(out, sample.labels);
+        return true;
+    }
+
+    private void writeLabels(Utf8Buffer out, LabelSet labels) {
+        if (utf8Names && labels.hasHostNames()) {
+            writeWithHostNames(out, labels);
+        } else {
+            labels.writeTo(out);
+        }
+    }
+
+    private static void writeWithHostNames(Utf8Buffer out, LabelSet labels) {
+        for (int i = 0; i < labels.size(); i++) {
+            if (i > 0) {
+                out.put(',');
+            }
+            String name = labels.hostName(i);
+            if (Names.isLabel(name)) {
+                out.ascii(name);
             } else {
-                out.quoted(label);
+                out.quoted(name);
             }
             out.put('=');
-            out.quoted(sample.labelValue(i));
-        }
-        if (inBraces) {
-            out.put('}');
+            out.quoted(labels.value(i));
         }
     }
 
