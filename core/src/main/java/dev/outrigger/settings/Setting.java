@@ -119,9 +119,4 @@ public enum Setting {
     String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
-
-    /** Returns the name in the environment. */
-    String variable() {
-        return Settings.VARIABLE_PREFIX + name();
-    }
 }

@@ -1,29 +1,29 @@
 package dev.outrigger.settings;
 
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.text.EditDistance;
 import dev.outrigger.text.TypedValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Values of {@linkplain Setting settings} from a map, a file or the environment. Nothing is read unless the host asks for it. Immutable.
  *
  * <p>Spaces and a pair of quotes around a value do not count. An unknown name is an {@link IllegalArgumentException} that gives the most similar one.
+ *
+ * <p>A host can keep settings of its own in the same places. It passes their names, in lower case with hyphens. A {@code *} in such a name stands
+ * for a part that the operator chooses, as in {@code table-*-size}. If the library has the same name, only the host gets the value.
  */
 public final class Settings {
 
@@ -39,7 +39,10 @@ public final class Settings {
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}&&[^ ]]");
 
-    private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
+    /** By their names in maps and files. */
+    private final Map<String, Value> values;
+
+    private final Set<String> ofHost;
 
     /**
      * A value with its name as the operator knows it.
@@ -48,21 +51,42 @@ public final class Settings {
      */
     record Value(String place, String name, String text) {}
 
-    private Settings(Collection<Value> given, Function<Setting, String> naming) {
-        Map<String, Setting> known = Arrays.stream(Setting.values()).collect(Collectors.toMap(naming, each -> each));
+    /**
+     * What the error for a bad value says.
+     *
+     * @param hasParts whether it adds the parser's message, which names the part that is wrong
+     * @param causeHidesValue whether that message never repeats the value, which may have a password
+     */
+    private record Expectation(String text, boolean hasParts, boolean causeHidesValue) {}
+
+    private Settings(Map<String, Value> values, Set<String> ofHost) {
+        this.values = values;
+        this.ofHost = ofHost;
+    }
+
+    private static Settings from(Collection<Value> given, SettingNames known) {
+        Map<String, Value> values = new TreeMap<>();
+        Set<String> ofHost = new HashSet<>();
         for (Value value : given) {
-            Setting setting = known.get(value.name);
-            if (setting == null) {
-                throw new IllegalArgumentException(value.place + "setting: '" + visible(value.name)
-                        + "' (expected: a known one, such as " + naming.apply(mostSimilar(value.name)) + ")");
+            String key = known.keyOf(value.name)
+                    .orElseThrow(() -> new IllegalArgumentException(value.place + "setting: '" + visible(value.name)
+                            + "' (expected: a known one, such as " + known.mostSimilar(value.name) + ")"));
+            values.put(key, new Value(value.place, value.name, unquoted(value.text.strip())));
+            if (known.isOfHost(key)) {
+                ofHost.add(key);
             }
-            values.put(setting, new Value(value.place, value.name, unquoted(value.text.strip())));
         }
+        return new Settings(values, ofHost);
     }
 
     /** Returns settings from a map with names such as {@code token-file}. */
     public static Settings of(Map<String, String> texts) {
-        return new Settings(sorted(texts), Setting::key);
+        return of(texts, List.of());
+    }
+
+    /** Like {@link #of(Map)}, and also accepts the host's own settings with these names. */
+    public static Settings of(Map<String, String> texts, Collection<String> ownNames) {
+        return from(sorted(texts), SettingNames.ofKeys(ownNames));
     }
 
     /**
@@ -72,7 +96,12 @@ public final class Settings {
      * @throws UnusableFileException if the file is missing, unreadable or malformed
      */
     public static Settings fromFile(Path file) {
-        return new Settings(SettingsFile.read(file), Setting::key);
+        return fromFile(file, List.of());
+    }
+
+    /** Like {@link #fromFile(Path)}, and also accepts the host's own settings with these names. */
+    public static Settings fromFile(Path file, Collection<String> ownNames) {
+        return from(SettingsFile.read(file), SettingNames.ofKeys(ownNames));
     }
 
     /**
@@ -82,9 +111,14 @@ public final class Settings {
      * @param environment usually {@link System#getenv()}
      */
     public static Settings fromEnvironment(Map<String, String> environment) {
+        return fromEnvironment(environment, List.of());
+    }
+
+    /** Like {@link #fromEnvironment(Map)}, and also accepts the host's own settings: {@code OUTRIGGER_NODE_ID} for the name {@code node-id}. */
+    public static Settings fromEnvironment(Map<String, String> environment, Collection<String> ownNames) {
         Map<String, String> ours = new TreeMap<>(environment);
         ours.keySet().removeIf(name -> !name.startsWith(VARIABLE_PREFIX) || isOfLink(name, environment));
-        return new Settings(sorted(ours), Setting::variable);
+        return from(sorted(ours), SettingNames.ofVariables(ownNames));
     }
 
     /** Docker also passes on each variable of a linked container, as {@code ALIAS_ENV_VARIABLE} beside {@code ALIAS_NAME}. */
@@ -100,9 +134,39 @@ public final class Settings {
         return sorted;
     }
 
+    /** Returns these settings together with those of another source that are not set here. */
+    public Settings withFallback(Settings other) {
+        Map<String, Value> all = new TreeMap<>(other.values);
+        all.putAll(values);
+        Set<String> allOfHost = new HashSet<>(other.ofHost);
+        allOfHost.addAll(ofHost);
+        return new Settings(all, allOfHost);
+    }
+
+    /** Returns the names of all settings that are set, sorted, as maps and files have them. */
+    public List<String> names() {
+        return List.copyOf(values.keySet());
+    }
+
+    /**
+     * Reads a value by its name in maps and files, if it is set. This is how a host reads its own settings.
+     *
+     * @param expected what a valid value is, for the error: {@code true or false}
+     * @param parser throws an {@link IllegalArgumentException} if the value is not valid
+     * @throws IllegalArgumentException with the name, the value and what is expected, if the value is blank or not valid
+     */
+    public <T> Optional<T> read(String name, String expected, Function<String, T> parser) {
+        return Optional.ofNullable(values.get(name))
+                .map(value -> parse(value, new Expectation(expected, true, false), parser));
+    }
+
     /** Returns a value, if it is set. */
     public Optional<String> value(Setting setting) {
-        return Optional.ofNullable(values.get(setting)).map(Value::text);
+        return find(setting).map(Value::text);
+    }
+
+    private Optional<Value> find(Setting setting) {
+        return ofHost.contains(setting.key()) ? Optional.empty() : Optional.ofNullable(values.get(setting.key()));
     }
 
     /**
@@ -112,19 +176,25 @@ public final class Settings {
      * @throws IllegalArgumentException with the name, the value and what is expected, if the value is blank or not valid
      */
     public void ifSet(Setting setting, Consumer<String> user) {
-        Value value = values.get(setting);
-        if (value == null) {
-            return;
-        }
+        Expectation expectation =
+                new Expectation(setting.expected(), setting.hasParts(), setting == Setting.BACKUP_ROOTS);
+        find(setting)
+                .ifPresent(value -> parse(value, expectation, text -> {
+                    user.accept(text);
+                    return text;
+                }));
+    }
+
+    private static <T> T parse(Value value, Expectation expectation, Function<String, T> parser) {
         if (value.text.isEmpty()) {
-            throw invalid(setting, value, null);
+            throw invalid(expectation, value, null);
         }
         try {
-            user.accept(value.text);
+            return parser.apply(value.text);
         } catch (UnusableFileException e) {
             throw new UnusableFileException(value.place + value.name + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
-            throw invalid(setting, value, e);
+            throw invalid(expectation, value, e);
         }
     }
 
@@ -140,13 +210,13 @@ public final class Settings {
         return QUOTED.matcher(text).matches() ? text.substring(1, text.length() - 1) : text;
     }
 
-    private static IllegalArgumentException invalid(Setting setting, Value value, @Nullable Throwable cause) {
+    private static IllegalArgumentException invalid(Expectation expectation, Value value, @Nullable Throwable cause) {
         // A location may have a password, with any characters, before its host or in a query.
         String shown = value.text.replaceFirst("(?s)://(?!/).*@", "://…@").replaceFirst("(?s)\\?.*=.*", "?…");
-        String message = value.name + ": '" + shown + "' (expected: " + setting.expected() + ")";
+        String message = value.name + ": '" + shown + "' (expected: " + expectation.text + ")";
         String detail = cause == null ? "" : String.valueOf(cause.getMessage());
-        boolean mayShow = shown.equals(value.text) || setting == Setting.BACKUP_ROOTS; // A root's error has no text.
-        if (setting.hasParts() && mayShow && detail.contains("(expected: ")) {
+        boolean mayShow = shown.equals(value.text) || expectation.causeHidesValue;
+        if (expectation.hasParts && mayShow && detail.contains("(expected: ")) {
             message += "; " + detail; // Names the item, and what is wrong with it.
         }
         return new IllegalArgumentException(value.place + visible(message), cause);
@@ -158,18 +228,5 @@ public final class Settings {
                 .matcher(PRIVATE_KEY.matcher(text).replaceAll("$1…"))
                 .replaceAll(found ->
                         String.format(Locale.ROOT, "<U+%04X>", found.group().codePointAt(0)));
-    }
-
-    private static Setting mostSimilar(String name) {
-        String key = name.toLowerCase(Locale.ROOT).replaceAll("[_.]", "-").replaceFirst("^outrigger-", "");
-        return Arrays.stream(Setting.values())
-                .min(Comparator.comparingDouble((Setting other) -> difference(key, other.key()))
-                        .thenComparing(Setting::key))
-                .orElseThrow();
-    }
-
-    /** Returns the edit distance as a share of the longer name: 0 for equal names, at most 1. */
-    private static double difference(String from, String to) {
-        return (double) EditDistance.between(from, to) / Math.max(from.length(), to.length());
     }
 }
