@@ -7,6 +7,7 @@ import dev.outrigger.metrics.internal.jmx.JmxSelection;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
@@ -49,10 +50,10 @@ public final class JmxSource implements MetricsSource {
 
     final JmxCalls calls;
 
-    private final MBeanServer server;
+    private final Supplier<MBeanServer> server;
     private final JmxSelection selection;
 
-    private JmxSource(MBeanServer server, JmxSelection selection) {
+    private JmxSource(Supplier<MBeanServer> server, JmxSelection selection) {
         this.server = server;
         this.selection = selection;
         this.calls = new JmxCalls(server, selection);
@@ -60,19 +61,20 @@ public final class JmxSource implements MetricsSource {
 
     /**
      * Returns a source over the MBeans of the platform's server. Pass it all patterns of a domain: if two sources have a metric of the same
-     * name, that of the second is left out.
+     * name, that of the second is left out. If the host has not created that server, the first scrape does.
      *
      * @param patterns object names in which {@code *} and {@code ?} stand for any text and any character, as
      *     {@link ObjectName} defines it: {@code java.lang:type=Memory}, {@code org.apache.cassandra.metrics:type=Storage,*}
      * @throws IllegalArgumentException if there is no pattern, or one is malformed
      */
     public static JmxSource of(String... patterns) {
-        return of(ManagementFactory.getPlatformMBeanServer(), patterns);
+        return new JmxSource(ManagementFactory::getPlatformMBeanServer, JmxSelection.of(patterns));
     }
 
     /** Returns a source over the MBeans of another server, as {@link #of(String...)} does. */
     public static JmxSource of(MBeanServer server, String... patterns) {
-        return new JmxSource(requireNonNull(server, "server"), JmxSelection.of(patterns));
+        requireNonNull(server, "server");
+        return new JmxSource(() -> server, JmxSelection.of(patterns));
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
@@ -20,7 +21,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     /** To query the names of thousands of MBeans takes a quarter of a scrape. */
     private static final int SCRAPES_UNTIL_QUERY = 4;
 
-    private final MBeanServer server;
+    private final Supplier<MBeanServer> mbeanServer;
     private final JmxSelection selection;
 
     /** All MBeans of the last scrape, and those of them that are read. Used by one call at a time. */
@@ -34,15 +35,15 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     private int mbeanCount;
     private int scrapesLeft;
 
-    public JmxCalls(MBeanServer server, JmxSelection selection) {
-        this.server = server;
+    public JmxCalls(Supplier<MBeanServer> mbeanServer, JmxSelection selection) {
+        this.mbeanServer = mbeanServer;
         this.selection = selection;
     }
 
     @Override
     protected List<HostCall<Numbers>> first() {
         return List.of(HostCall.of("", "", () -> {
-            List<BeanCall> present = presentBeans();
+            List<BeanCall> present = presentBeans(mbeanServer.get());
             return new HostCall.Result<>(duplicates, present);
         }));
     }
@@ -55,7 +56,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     }
 
     /** The MBeans that match now, each with what is remembered of it; those that are gone are forgotten. */
-    private List<BeanCall> presentBeans() {
+    private List<BeanCall> presentBeans(MBeanServer server) {
         int count = server.getMBeanCount();
         if (count == mbeanCount && scrapesLeft-- > 0 && known.keySet().stream().allMatch(server::isRegistered)) {
             return beans;
@@ -68,12 +69,12 @@ public final class JmxCalls extends SourceCalls<Numbers> {
             names.forEach(name ->
                     present.put(name, known.containsKey(name) ? known.get(name) : new JmxBean(name, selection)));
             known = present;
-            separateDuplicates(present.values());
+            separateDuplicates(present.values(), server);
         }
         return beans;
     }
 
-    private void separateDuplicates(Collection<JmxBean> present) {
+    private void separateDuplicates(Collection<JmxBean> present, MBeanServer server) {
         Map<String, JmxBean> first = new LinkedHashMap<>();
         List<Numbers> others = new ArrayList<>();
         for (JmxBean bean : present) {

@@ -1,12 +1,12 @@
 package dev.outrigger.metrics.internal.jmx;
 
+import dev.outrigger.text.ObjectNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.management.MBeanServer;
-import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
 /** The MBeans and attributes that a source reads. Immutable. */
@@ -29,17 +29,16 @@ public final class JmxSelection {
         if (patterns.length == 0) {
             throw new IllegalArgumentException("patterns: none (expected: object names such as java.lang:*)");
         }
-        return new JmxSelection(
-                Stream.of(patterns).map(JmxSelection::objectName).toList(), List.of(), List.of());
+        return new JmxSelection(Stream.of(patterns).map(ObjectNames::exact).toList(), List.of(), List.of());
     }
 
     public JmxSelection excluding(String... patterns) {
-        Stream<ObjectName> more = Stream.of(patterns).map(JmxSelection::exclusion);
+        Stream<ObjectName> more = Stream.of(patterns).map(ObjectNames::typed);
         return new JmxSelection(included, Stream.concat(excluded.stream(), more).toList(), excludedAttributes);
     }
 
     public JmxSelection excludingAttributes(String pattern, String... attributes) {
-        ObjectName beans = exclusion(pattern);
+        ObjectName beans = ObjectNames.typed(pattern);
         if (attributes.length == 0) {
             throw new IllegalArgumentException("attributes: none (expected: names such as Count or *Percentile)");
         }
@@ -66,24 +65,6 @@ public final class JmxSelection {
         return excludedAttributes.stream()
                 .anyMatch(each ->
                         each.beans.apply(bean) && each.name.matcher(attribute).matches());
-    }
-
-    /** For JMX an empty name matches everything, so an empty line of a configuration would remove all metrics. */
-    private static ObjectName exclusion(String pattern) {
-        if (pattern.isBlank()) {
-            throw new IllegalArgumentException(
-                    "pattern: empty (expected: an object name such as java.lang:type=Memory,*)");
-        }
-        return objectName(pattern.strip());
-    }
-
-    private static ObjectName objectName(String pattern) {
-        try {
-            return new ObjectName(pattern);
-        } catch (MalformedObjectNameException e) {
-            throw new IllegalArgumentException(
-                    "pattern: '" + pattern + "' (expected: an object name such as java.lang:type=Memory,*)", e);
-        }
     }
 
     private static Pattern wildcards(String attribute) {

@@ -1,0 +1,98 @@
+package dev.outrigger.health;
+
+import dev.outrigger.text.TypedValues;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link JmxCheck} demands of an attribute.
+ *
+ * @param expected the demand as the message of the check words it
+ */
+record AttributeComparison(String attribute, String expected, Predicate<Object> test) {
+
+    AttributeComparison {
+        if (attribute.isBlank()) {
+            throw new IllegalArgumentException("attribute: empty (expected: a name such as Value)");
+        }
+    }
+
+    /** Demands that the attribute is one of the values if they are wanted, and otherwise that it is none of them. */
+    static AttributeComparison oneOf(String attribute, List<Object> values, boolean wanted) {
+        if (values.isEmpty()) {
+            throw new IllegalArgumentException("values: none (expected: numbers, booleans or texts)");
+        }
+        List<String> texts = values.stream().map(AttributeComparison::text).toList();
+        return new AttributeComparison(attribute, (wanted ? "" : "not ") + String.join(" or ", texts), seen -> {
+            // A value that cannot be compared is probably mistyped, and must not let the check pass.
+            Stream<Optional<Boolean>> equalities = texts.stream().map(text -> isEqual(seen, text));
+            return wanted
+                    ? equalities.anyMatch(equal -> equal.orElse(false))
+                    : equalities.noneMatch(equal -> equal.orElse(true));
+        });
+    }
+
+    /** Demands a number. The test gets the result of comparing that number with the limit. */
+    static AttributeComparison withLimit(String attribute, String operator, Number limit, IntPredicate test) {
+        BigDecimal exact = number(limit)
+                .orElseThrow(() -> new IllegalArgumentException("limit: " + limit + " (expected: a finite number)"));
+        return new AttributeComparison(
+                attribute,
+                operator + " " + limit,
+                seen -> number(seen)
+                        .filter(value -> test.test(value.compareTo(exact)))
+                        .isPresent());
+    }
+
+    boolean accepts(@Nullable Object seen) {
+        return seen != null && isSimple(seen) && test.test(seen);
+    }
+
+    static String shown(@Nullable Object seen) {
+        if (seen == null || seen instanceof Number || seen instanceof Boolean) {
+            return String.valueOf(seen);
+        }
+        return isSimple(seen)
+                ? "'" + text(seen) + "'"
+                : "of the type " + seen.getClass().getSimpleName() + ", which cannot be compared";
+    }
+
+    private static boolean isSimple(Object value) {
+        return value instanceof Number
+                || value instanceof Boolean
+                || value instanceof CharSequence
+                || value instanceof Character
+                || value instanceof Enum<?>;
+    }
+
+    /** Empty if the text is no value of the attribute's type. */
+    private static Optional<Boolean> isEqual(Object seen, String text) {
+        if (seen instanceof Number) {
+            return number(seen).flatMap(value -> number(text).map(other -> value.compareTo(other) == 0));
+        } else if (seen instanceof Boolean) {
+            boolean isBoolean = TypedValues.is(text, "true") || TypedValues.is(text, "false");
+            return isBoolean ? Optional.of(TypedValues.is(text, seen.toString())) : Optional.empty();
+        }
+        return Optional.of(text(seen).equals(text));
+    }
+
+    private static String text(Object value) {
+        return value instanceof Enum<?> constant ? constant.name() : value.toString();
+    }
+
+    /** Reads the text of a number, since a double would round large longs, and change a float such as 0.1. */
+    private static Optional<BigDecimal> number(Object value) {
+        try {
+            return Optional.of(new BigDecimal(value.toString().strip()));
+        } catch (NumberFormatException e) {
+            return value instanceof Number other && Double.isFinite(other.doubleValue())
+                    ? Optional.of(BigDecimal.valueOf(other.doubleValue()))
+                    : Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.outrigger.health;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.outrigger.text.ObjectNames;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.management.AttributeNotFoundException;
+import javax.management.InstanceNotFoundException;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+/**
+ * A check that reads MBeans. It fails while no MBean matches any of its patterns, also after the last one has gone. It can also compare one
+ * attribute, and its message then has the value that it has seen. Immutable: each comparison returns a copy.
+ *
+ * <pre>{@code
+ * .check("broker", readiness(), JmxCheck.of("kafka.server:type=KafkaServer,name=BrokerState").is("Value", 3))
+ * }</pre>
+ *
+ * <p>The {@link CheckOptions} decide the effect of a failure: with {@code readiness()} the node is not ready, and with {@code
+ * readiness().nonCritical()} it is degraded.
+ *
+ * <p>If several MBeans match, those without the attribute are skipped. All others must pass the comparison, and there must be at least one.
+ * The attribute must be a number, a boolean, a text or a constant of an enum. Any other value fails each comparison, and so do {@code null},
+ * NaN and infinity. A check has one comparison: a second one throws an {@link IllegalStateException}.
+ */
+public final class JmxCheck implements HealthCheck {
+
+    private final Supplier<MBeanServer> mbeanServer;
+    private final List<ObjectName> patterns;
+    private final Optional<AttributeComparison> comparison;
+
+    private JmxCheck(
+            Supplier<MBeanServer> mbeanServer, List<ObjectName> patterns, Optional<AttributeComparison> comparison) {
+        this.mbeanServer = mbeanServer;
+        this.patterns = patterns;
+        this.comparison = comparison;
+    }
+
+    /**
+     * Returns a check that passes while the platform's server has a matching MBean. If the host has not created that server, the first call of
+     * the check does.
+     *
+     * @param patterns object names in which {@code *} and {@code ?} stand for any text and any character, as {@link ObjectName} defines it
+     * @throws IllegalArgumentException if there is no pattern, or one is empty or malformed
+     */
+    public static JmxCheck of(String... patterns) {
+        return new JmxCheck(ManagementFactory::getPlatformMBeanServer, parse(patterns), Optional.empty());
+    }
+
+    /** Returns a check of the MBeans of another server, as {@link #of(String...)} does. */
+    public static JmxCheck of(MBeanServer server, String... patterns) {
+        requireNonNull(server, "server");
+        return new JmxCheck(() -> server, parse(patterns), Optional.empty());
+    }
+
+    private static List<ObjectName> parse(String... patterns) {
+        if (patterns.length == 0) {
+            throw new IllegalArgumentException("patterns: none (expected: object names such as java.lang:*)");
+        }
+        return Stream.of(patterns).map(ObjectNames::typed).toList();
+    }
+
+    /**
+     * Demands that an attribute has one of these values. Numbers are compared by their value, so {@code 3}, {@code 3.0} and {@code "3"} are the
+     * same. Texts must have the same case.
+     *
+     * @throws IllegalArgumentException if the attribute is blank, or there is no value
+     */
+    public JmxCheck is(String attribute, Object... values) {
+        return with(AttributeComparison.oneOf(attribute, List.of(values), true));
+    }
+
+    /** Demands that an attribute has none of these values, which are compared as for {@link #is}. */
+    public JmxCheck isNot(String attribute, Object... values) {
+        return with(AttributeComparison.oneOf(attribute, List.of(values), false));
+    }
+
+    /** Demands that an attribute is this finite number or a higher one. */
+    public JmxCheck atLeast(String attribute, Number limit) {
+        return with(AttributeComparison.withLimit(attribute, ">=", limit, order -> order >= 0));
+    }
+
+    /** Demands that an attribute is this finite number or a lower one. */
+    public JmxCheck atMost(String attribute, Number limit) {
+        return with(AttributeComparison.withLimit(attribute, "<=", limit, order -> order <= 0));
+    }
+
+    /** Demands that an attribute is higher than this finite number. */
+    public JmxCheck above(String attribute, Number limit) {
+        return with(AttributeComparison.withLimit(attribute, ">", limit, order -> order > 0));
+    }
+
+    /** Demands that an attribute is lower than this finite number. */
+    public JmxCheck below(String attribute, Number limit) {
+        return with(AttributeComparison.withLimit(attribute, "<", limit, order -> order < 0));
+    }
+
+    private JmxCheck with(AttributeComparison added) {
+        if (comparison.isPresent()) {
+            throw new IllegalStateException(
+                    "comparison: a second one, of " + added.attribute() + " (expected: a check for each)");
+        }
+        return new JmxCheck(mbeanServer, patterns, Optional.of(added));
+    }
+
+    @Override
+    public HealthResult check() {
+        MBeanServer server = mbeanServer.get();
+        Set<ObjectName> beans = new TreeSet<>();
+        patterns.forEach(pattern -> beans.addAll(server.queryNames(pattern, null)));
+        if (beans.isEmpty()) {
+            return HealthResult.unhealthy("no MBean matches " + patternsAsText());
+        }
+        return comparison.isPresent() ? compare(server, beans, comparison.get()) : HealthResult.healthy();
+    }
+
+    private HealthResult compare(MBeanServer server, Set<ObjectName> beans, AttributeComparison wanted) {
+        String attribute = wanted.attribute();
+        List<String> faults = new ArrayList<>();
+        int skipped = 0;
+        for (ObjectName bean : beans) {
+            try {
+                Object value = server.getAttribute(bean, attribute);
+                if (!wanted.accepts(value)) {
+                    faults.add(attribute + " of " + bean + " is " + AttributeComparison.shown(value) + " (expected: "
+                            + wanted.expected() + ")");
+                }
+            } catch (AttributeNotFoundException | InstanceNotFoundException e) {
+                skipped++;
+            } catch (JMException | RuntimeException e) {
+                faults.add(attribute + " of " + bean + " cannot be read: " + (e.getCause() == null ? e : e.getCause()));
+            }
+        }
+        if (skipped == beans.size()) {
+            return HealthResult.unhealthy(
+                    "no MBean that matches " + patternsAsText() + " has the attribute " + attribute);
+        } else if (faults.isEmpty()) {
+            return HealthResult.healthy();
+        }
+        return HealthResult.unhealthy(
+                faults.get(0) + (faults.size() == 1 ? "" : "; " + faults.size() + " MBeans fail in all"));
+    }
+
+    private String patternsAsText() {
+        return patterns.stream().map(ObjectName::toString).collect(Collectors.joining(" or "));
+    }
+}
