@@ -43,6 +43,7 @@
         <module>core</module>
         <module>netty-http/libraries</module>
         <module>netty-http</module>
+        <module>netty-http/agent</module>
         <module>backup</module>
         <module>backup/tool</module>
         <module>examples</module>

@@ -37,7 +37,7 @@
     </module>
     <module name="SuppressionSingleFilter">
         <property name="id" value="noStandardStreams"/>
-        <property name="files" value="[/\\]examples[/\\]"/>
+        <property name="files" value="[/\\](examples|netty-http[/\\]agent)[/\\]"/>
     </module>
     <!-- A node that a test starts in a process of its own prints its port. -->
     <module name="SuppressionSingleFilter">

@@ -57,6 +57,11 @@
                 <version>${revision}</version>
                 <classifier>executable</classifier>
             </dependency>
+            <dependency>
+                <groupId>dev.outrigger</groupId>
+                <artifactId>outrigger-agent</artifactId>
+                <version>${revision}</version>
+            </dependency>
         </dependencies>
     </dependencyManagement>
 

@@ -1,0 +1,138 @@
+package dev.outrigger.agent;
+
+import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.netty.SidecarStartException;
+import dev.outrigger.settings.Setting;
+import dev.outrigger.settings.Settings;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.SocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+
+/** Runs the sidecar until the process ends. */
+final class Agent {
+
+    private static final Logger LOG = new StandardErrorLogger("outrigger.agent");
+
+    private final Settings settings;
+    private final CompletableFuture<OpsSidecar> sidecar = new CompletableFuture<>();
+
+    private Agent(Settings settings) {
+        this.settings = settings;
+    }
+
+    /** Checks the settings, and throws if one is wrong. The sidecar then starts beside the host, as soon as its port is free. */
+    static void start(Arguments arguments) {
+        configureNetty();
+        new Agent(AgentSettings.read(arguments, System.getenv())).start();
+    }
+
+    /** The build renames these properties together with Netty, so they do not reach the Netty of the host. */
+    private static void configureNetty() {
+        // From version 24 on, the JVM warns of native code and of sun.misc.Unsafe.
+        System.setProperty("io.netty.transport.noNative", "true");
+        if (Runtime.version().feature() >= 24) {
+            System.setProperty("io.netty.noUnsafe", "true");
+        }
+        System.setProperty("io.netty.jfr.enabled", "false");
+        // Only the ids of channels have it. Netty would search the network interfaces, and warn if none has one.
+        System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
+    }
+
+    private void start() {
+        OpsSidecarBuilder builder = ConfiguredSidecar.builder(settings);
+        InetSocketAddress address = ConfiguredSidecar.address(settings);
+        Optional<String> bindError = bindError(address);
+        if (bindError.isPresent() && !bindError.equals(errorOfPortInUse(address.getAddress()))) {
+            throw new IllegalArgumentException(
+                    "address and port: " + address.getHostString() + " and " + address.getPort()
+                            + " (expected: an address of this machine, and a port that this user may open): "
+                            + bindError.get());
+        }
+        // Only a start finds a bad certificate. All other settings are checked by now, so the host need not wait.
+        if (settings.value(Setting.CERTIFICATE_FILE).isPresent()) {
+            startUnlessPortInUse(builder);
+        }
+        daemon("outrigger-agent-start", () -> startWhenFree(builder, address)).start();
+        // No close(): the hooks of the host run at the same time, and it must be seen as live until they end.
+        Runtime.getRuntime()
+                .addShutdownHook(daemon("outrigger-agent-drain", () -> sidecar.thenAccept(OpsSidecar::drain)));
+        if (settings.value(Setting.DRAIN_SECONDS).isPresent()) {
+            LOG.warn("drain-seconds has no effect, since the agent never delays the end of the process");
+        }
+    }
+
+    /**
+     * Binds a port twice, and returns the error. Only its message, in the language of the system, tells a port in use from a forbidden port or a
+     * foreign address.
+     */
+    private static Optional<String> errorOfPortInUse(InetAddress address) {
+        try (ServerSocket taken = new ServerSocket(0, 1, address)) {
+            return bindError(taken.getLocalSocketAddress());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<String> bindError(SocketAddress address) {
+        try (ServerSocketChannel channel = ServerSocketChannel.open()) {
+            channel.bind(address);
+            return Optional.empty();
+        } catch (IOException | UnsupportedAddressTypeException e) {
+            return Optional.of(e instanceof IOException ? String.valueOf(e.getMessage()) : "this JVM has no IPv6");
+        }
+    }
+
+    private void startUnlessPortInUse(OpsSidecarBuilder builder) {
+        try {
+            sidecar.complete(builder.start());
+        } catch (SidecarStartException e) {
+            if (!(e.getCause() instanceof BindException)) {
+                throw e;
+            }
+        }
+    }
+
+    private void startWhenFree(OpsSidecarBuilder builder, InetSocketAddress address) {
+        String logged = "";
+        while (!sidecar.isDone()) {
+            String obstacle = "Port " + address.getPort() + " of " + address.getHostString() + " is in use";
+            try {
+                if (bindError(address).isEmpty()) { // Much cheaper than a start that fails.
+                    startUnlessPortInUse(builder);
+                }
+            } catch (RuntimeException | Error e) { // The host's handler for uncaught exceptions may end the process.
+                obstacle = Launcher.describe(e);
+            }
+            if (sidecar.isDone()) {
+                return;
+            } else if (!obstacle.equals(logged)) {
+                LOG.warn(
+                        "{}. The process runs without probes and metrics, and the agent tries again each second",
+                        obstacle);
+                logged = obstacle;
+            }
+            try {
+                TimeUnit.SECONDS.sleep(1);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+    }
+
+    private static Thread daemon(String name, Runnable task) {
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+}

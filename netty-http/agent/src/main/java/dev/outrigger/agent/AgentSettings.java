@@ -1,0 +1,133 @@
+package dev.outrigger.agent;
+
+import dev.outrigger.settings.Setting;
+import dev.outrigger.settings.Settings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the settings of the agent from its four sources. The earlier wins: arguments, environment, file, preset. */
+final class AgentSettings {
+
+    /** The settings that the library does not have. */
+    static final List<String> NAMES = List.of(
+            "preset",
+            "config",
+            "main-class",
+            "node-id",
+            "maintenance",
+            "mbeans",
+            "extra-mbeans",
+            "exclude-mbeans",
+            "exclude-attributes",
+            "check-*-mbeans",
+            "check-*-attribute",
+            "check-*-expect",
+            "check-*-effect",
+            "check-*-scope",
+            "check-*-action");
+
+    static final String PATTERNS = "patterns of MBeans, separated by semicolons";
+
+    /** Neither the products with presets nor jmx_exporter use this port. */
+    private static final Map<String, String> DEFAULTS = Map.of("address", "127.0.0.1", "port", "9180");
+
+    private static final Pattern OF_BACKUPS = Pattern.compile("(backup|s3)-.*|allow-unconditional-store");
+
+    /** For JMX such a space belongs to the key, so the pattern would match nothing. */
+    private static final Pattern SPACE_BEFORE_KEY = Pattern.compile("(\"(?:[^\"\\\\]|\\\\.)*+\")|([,:])\\s+");
+
+    private AgentSettings() {}
+
+    /**
+     * Returns the settings that are in effect.
+     *
+     * @throws IllegalArgumentException if one is unknown, or asks for what the agent does not have
+     */
+    static Settings read(Arguments arguments, Map<String, String> environment) {
+        Settings settings = of(arguments.all()).withFallback(Settings.fromEnvironment(environment, NAMES));
+        Optional<Path> file = settings.read("config", "a properties file", Path::of);
+        if (file.isPresent()) {
+            Settings ofFile = Settings.fromFile(file.get(), NAMES);
+            refuse(ofFile, "config", "only in the option of the agent, or in the environment");
+            settings = settings.withFallback(ofFile);
+        }
+        Map<String, String> preset =
+                settings.read("preset", Presets.EXPECTED, AgentSettings::preset).orElse(Map.of());
+        settings = settings.withFallback(Settings.of(preset, NAMES)).withFallback(Settings.of(DEFAULTS));
+        validate(settings);
+        return settings;
+    }
+
+    private static Settings of(Map<String, String> arguments) {
+        try {
+            return Settings.of(arguments, NAMES);
+        } catch (IllegalArgumentException e) {
+            // The second key of a pattern looks like an unknown option.
+            boolean hasPattern = arguments.keySet().stream().anyMatch(name -> name.endsWith("mbeans"));
+            throw hasPattern ? new IllegalArgumentException(e.getMessage() + "; " + Arguments.COMMA_REMEDY, e) : e;
+        }
+    }
+
+    private static Map<String, String> preset(String name) {
+        return isNone(name) ? Map.of() : Presets.settings(name).orElseThrow(IllegalArgumentException::new);
+    }
+
+    private static void validate(Settings settings) {
+        settings.read("main-class", MainClassFilter.EXPECTED, MainClassFilter::parse);
+        for (String name : settings.names()) {
+            if (OF_BACKUPS.matcher(name).matches()) {
+                refuse(settings, name, "no such setting, since the agent makes no backups");
+            }
+        }
+        if (settings.value(Setting.METRICS_FEATURES)
+                .orElse("")
+                .toLowerCase(Locale.ROOT)
+                .contains("protobuf")) {
+            refuse(
+                    settings,
+                    "metrics-features",
+                    "utf8-names or none, since the agent does not have the protobuf format");
+        }
+    }
+
+    /** Throws an error that says where a setting comes from, if it is set. */
+    static void refuse(Settings settings, String name, String expected) {
+        settings.read(name, expected, value -> {
+            throw new IllegalArgumentException();
+        });
+    }
+
+    /** Reads a setting that is one of some words, in any case. The first word is the default. */
+    static String choice(Settings settings, String name, String... words) {
+        return settings.read(
+                        name,
+                        String.join(" or ", words),
+                        value -> Stream.of(words)
+                                .filter(value::equalsIgnoreCase)
+                                .findFirst()
+                                .orElseThrow(IllegalArgumentException::new))
+                .orElse(words[0]);
+    }
+
+    /** Splits at semicolons, since a pattern has commas. */
+    static String[] patterns(String value) {
+        return items(SPACE_BEFORE_KEY.matcher(value).replaceAll("$1$2"), ";");
+    }
+
+    /** Returns the items of a list that are not blank. The list {@code none} has no items. */
+    static String[] items(String value, String separator) {
+        return Stream.of((isNone(value) ? "" : value).split(separator))
+                .map(Arguments::unquoted)
+                .filter(item -> !item.isBlank())
+                .toArray(String[]::new);
+    }
+
+    private static boolean isNone(String value) {
+        return value.equalsIgnoreCase("none");
+    }
+}

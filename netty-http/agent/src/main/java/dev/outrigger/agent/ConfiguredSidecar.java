@@ -1,0 +1,90 @@
+package dev.outrigger.agent;
+
+import dev.outrigger.metrics.JmxSource;
+import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.settings.Setting;
+import dev.outrigger.settings.Settings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes a sidecar of the agent's settings. */
+final class ConfiguredSidecar {
+
+    private static final List<String> JVM_MBEANS = List.of("java.lang:*", "java.nio:*");
+
+    private ConfiguredSidecar() {}
+
+    /**
+     * Returns a sidecar that is not started yet.
+     *
+     * @throws IllegalArgumentException if a setting has a bad value
+     */
+    static OpsSidecarBuilder builder(Settings settings) {
+        OpsSidecarBuilder sidecar = settings.read("node-id", "a name without spaces", OpsSidecar::builder)
+                .orElseGet(() -> OpsSidecar.builder(hostName().replaceAll("[^!-~]", "_")))
+                .settings(settings)
+                .metrics(metrics(settings));
+        ConfiguredChecks.addAll(settings, sidecar);
+        if (AgentSettings.choice(settings, "maintenance", "false", "true").equals("true")) {
+            // The library refuses this too, but its remedies are methods.
+            if (settings.value(Setting.TOKEN_FILE).isEmpty()
+                    && !address(settings).getAddress().isLoopbackAddress()) {
+                AgentSettings.refuse(
+                        settings, "maintenance", "token-file too, since other machines can reach the address");
+            }
+            // MAINT
+        }
+        return sidecar;
+    }
+
+    /** Returns the address in settings that {@link #builder} has accepted. */
+    static InetSocketAddress address(Settings settings) {
+        return new InetSocketAddress(
+                settings.value(Setting.ADDRESS).orElseThrow(),
+                Integer.parseInt(settings.value(Setting.PORT).orElseThrow()));
+    }
+
+    /** Asks Linux first: Java also looks the name up, which can delay the start by many seconds. */
+    private static String hostName() {
+        try {
+            Path file = Path.of("/proc/sys/kernel/hostname");
+            String name = Files.isReadable(file)
+                    ? String.join("", Files.readAllLines(file))
+                    : InetAddress.getLocalHost().getHostName();
+            return name.isEmpty() ? "localhost" : name;
+        } catch (IOException e) {
+            return "localhost";
+        }
+    }
+
+    private static JmxSource metrics(Settings settings) {
+        String expected = AgentSettings.PATTERNS + ", or none";
+        List<String> patterns = new ArrayList<>(JVM_MBEANS);
+        JmxSource source = JmxSource.of(patterns.toArray(String[]::new));
+        for (String name : List.of("mbeans", "extra-mbeans")) {
+            source = settings.read(name, expected, text -> {
+                        patterns.addAll(List.of(AgentSettings.patterns(text)));
+                        return JmxSource.of(patterns.toArray(String[]::new));
+                    })
+                    .orElse(source);
+        }
+        // LastGcInfo alone has more series than the rest of the JVM.
+        JmxSource included = source.excludingAttributes("java.lang:type=GarbageCollector,*", "LastGcInfo");
+        JmxSource selected = settings.read(
+                        "exclude-mbeans", expected, text -> included.excluding(AgentSettings.patterns(text)))
+                .orElse(included);
+        return settings.read(
+                        "exclude-attributes",
+                        "names of attributes, separated by commas, or none",
+                        text -> AgentSettings.items(text, "[,;]"))
+                .filter(attributes -> attributes.length > 0)
+                .map(attributes -> selected.excludingAttributes("*:*", attributes))
+                .orElse(selected);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.outrigger.agent;
+
+import java.nio.file.FileSystemException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The entry points of the jar. Runs on Java 8. */
+public final class Launcher {
+
+    static final String PREFIX = "outrigger-agent: ";
+
+    private static final int LOWEST_JAVA = 17;
+    private static final int WRONG_USAGE = 2;
+
+    private Launcher() {}
+
+    /**
+     * Starts the sidecar, unless this process is another program than the one that the settings name. A wrong option ends the process.
+     *
+     * @param options what follows the name of the jar and {@code =}; the JVM passes null if nothing does
+     */
+    public static void premain(@Nullable String options) {
+        Arguments arguments = new Arguments(options == null ? "" : options);
+        if (!new MainClassFilter(arguments, System.getenv())
+                .accepts(MainClassFilter.mainClass(System.getProperties()))) {
+            return;
+        }
+        String java = System.getProperty("java.specification.version").replaceFirst("^1\\.", "");
+        if (Integer.parseInt(java) < LOWEST_JAVA) {
+            exit("Java: " + java + " (expected: " + LOWEST_JAVA + " or newer, or no -javaagent option for this jar)");
+        }
+        try {
+            Agent.start(arguments);
+        } catch (RuntimeException
+                | LinkageError e) { // The JVM would abort, with a stack trace and perhaps a core dump.
+            exit(describe(e));
+        }
+    }
+
+    /** Prints the preset that the argument names, or else how to use the jar. */
+    public static void main(String[] arguments) {
+        if (arguments.length == 0 || arguments[0].matches("-h|-{0,2}help")) {
+            System.out.println(
+                    "Run a program with the agent:  java -javaagent:outrigger-agent.jar=preset=PRESET,port=9180 ...");
+            System.out.println("Print the settings of a preset: java -jar outrigger-agent.jar PRESET");
+            System.out.println("PRESET is " + Presets.EXPECTED + ".");
+        } else if (arguments[0].equals("--version")) {
+            System.out.println("outrigger-agent " + Launcher.class.getPackage().getImplementationVersion());
+        } else {
+            String name = String.join(" ", arguments);
+            Optional<String> preset = Presets.text(name);
+            if (preset.isPresent()) {
+                System.out.print(preset.get());
+            } else {
+                exit("preset: '" + name + "' (expected: " + Presets.EXPECTED + ")");
+            }
+        }
+    }
+
+    /** Returns the message of an error, with its first cause if that says more, such as why a file cannot be read. */
+    static String describe(Throwable error) {
+        String message = String.valueOf(error.getMessage());
+        if (!message.contains("(expected: ")) {
+            message = error.toString();
+        }
+        Throwable cause = error;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause instanceof FileSystemException
+                ? message + ": " + cause.getClass().getSimpleName()
+                : message;
+    }
+
+    @SuppressWarnings("SystemExitOutsideMain") // Only the two entry points call it.
+    private static void exit(String message) {
+        System.err.println(PREFIX + message.replaceAll("\\p{Cntrl}", "_"));
+        System.exit(WRONG_USAGE);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.outrigger.agent;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Paths;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+
+/**
+ * Tells a server from the command-line tools that inherit its options, by the setting {@code main-class}. Runs on Java 8.
+ *
+ * <p>It looks this setting up without {@link AgentSettings}, since a tool must work whatever is wrong with the other settings, and also if it
+ * has an older JVM, or a user who may not read the file.
+ */
+final class MainClassFilter {
+
+    static final String EXPECTED = "names of classes, separated by commas, or any";
+
+    private final Arguments arguments;
+    private final Map<String, String> environment;
+
+    MainClassFilter(Arguments arguments, Map<String, String> environment) {
+        this.arguments = arguments;
+        this.environment = environment;
+    }
+
+    /** Returns the main class of a JVM with these system properties. It is empty if a native program has started the JVM. */
+    static String mainClass(Properties system) {
+        String command = system.getProperty("sun.java.command", "") + " ";
+        String firstJar = system.getProperty("java.class.path", "").split(File.pathSeparator, 2)[0];
+        if (command.startsWith(firstJar + " ") && new File(firstJar).isFile()) { // Started with -jar.
+            try (JarFile jar = new JarFile(firstJar, false)) {
+                Manifest manifest = jar.getManifest();
+                return manifest == null
+                        ? ""
+                        : String.valueOf(manifest.getMainAttributes().getValue("Main-Class"))
+                                .trim();
+            } catch (IOException e) {
+                return "";
+            }
+        }
+        String name = command.substring(0, command.indexOf(' '));
+        return system.getProperty("jdk.module.main.class", name.replace('/', '.'));
+    }
+
+    /**
+     * Returns the names in a value of the setting.
+     *
+     * @throws IllegalArgumentException if one cannot be the name of a class
+     */
+    static List<String> parse(String value) {
+        List<String> names = new ArrayList<>();
+        for (String item : value.split("[,;]")) {
+            String name = Arguments.unquoted(item);
+            if (!name.matches("[\\p{L}\\p{N}_$.]+|\\*")) {
+                throw new IllegalArgumentException();
+            }
+            names.add(name.matches("(?i)any|none") ? "*" : name);
+        }
+        if (names.isEmpty()) {
+            throw new IllegalArgumentException();
+        }
+        return names;
+    }
+
+    boolean accepts(String mainClass) {
+        Map<String, String> none = Collections.emptyMap();
+        Map<String, String> file =
+                find("config", none).map(MainClassFilter::read).orElse(none);
+        Map<String, String> preset =
+                find("preset", file).flatMap(Presets::settings).orElse(none);
+        try {
+            List<String> names = parse(find("main-class", file).orElse(preset.getOrDefault("main-class", "*")));
+            return names.contains("*") || names.contains(mainClass);
+        } catch (IllegalArgumentException e) {
+            return true; // The start reports the value. Otherwise a server would run without probes, and without a
+            // word.
+        }
+    }
+
+    private Optional<String> find(String name, Map<String, String> file) {
+        String variable = "OUTRIGGER_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
+        String value = arguments.value(name).orElse(environment.get(variable));
+        if (value == null && file.containsKey(name)) {
+            value = file.get(name).replaceFirst("\\s+#.*", "");
+        }
+        return Optional.ofNullable(value).map(Arguments::unquoted);
+    }
+
+    private static Map<String, String> read(String file) {
+        try {
+            byte[] bytes = Files.readAllBytes(Paths.get(file));
+            boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFE || bytes[0] == (byte) 0xFF);
+            String text = new String(bytes, utf16 ? UTF_16 : UTF_8).replace("\uFEFF", "");
+            return Presets.parse(text.replace("\\u", "/u")); // A path of Windows may look like a malformed escape.
+        } catch (IOException | InvalidPathException e) {
+            return Collections.emptyMap();
+        }
+    }
+}
