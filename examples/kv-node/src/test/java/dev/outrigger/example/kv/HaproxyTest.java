@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * HAProxy routes clients to a node while the sidecar reports it ready. Its checks use HTTP/1.0 without a Host header, and reset the
  * connection after the status line.
  */
-@Tag("integration")
+@Tag("slow")
 final class HaproxyTest {
 
     /** The listeners and backends whose check reports whether the node is ready. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prometheus scrapes a node, and the tests query Prometheus. */
-@Tag("integration")
+@Tag("slow")
 final class PrometheusTest {
 
     /** Matches the value in an answer with a single sample. */
