@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 /** Runs the sidecar until the process ends. */
 final class Agent {
 
-    private static final Logger LOG = new StandardErrorLogger("outrigger.agent");
+    static final Logger LOG = new StandardErrorLogger("outrigger.agent");
 
     private final Settings settings;
     private final CompletableFuture<OpsSidecar> sidecar = new CompletableFuture<>();
@@ -32,6 +32,10 @@ final class Agent {
 
     /** Checks the settings, and throws if one is wrong. The sidecar then starts beside the host, as soon as its port is free. */
     static void start(Arguments arguments) {
+        if (ModuleLayer.boot().findModule("java.management").isEmpty()) {
+            throw new IllegalStateException(
+                    "module java.management: missing (expected: in this runtime, or in --add-modules)");
+        }
         configureNetty();
         new Agent(AgentSettings.read(arguments, System.getenv())).start();
     }

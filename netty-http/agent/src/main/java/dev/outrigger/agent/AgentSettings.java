@@ -53,6 +53,9 @@ final class AgentSettings {
         Optional<Path> file = settings.read("config", "a properties file", Path::of);
         if (file.isPresent()) {
             Settings ofFile = Settings.fromFile(file.get(), NAMES);
+            if (ofFile.names().isEmpty()) {
+                Agent.LOG.warn("config: {} has no settings", file.get());
+            }
             refuse(ofFile, "config", "only in the option of the agent, or in the environment");
             settings = settings.withFallback(ofFile);
         }

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import javax.management.MBeanServerFactory;
 
 /** Makes checks of the settings whose names begin with {@code check-}. */
 final class ConfiguredChecks {
@@ -103,8 +102,7 @@ final class ConfiguredChecks {
     }
 
     private static HealthResult run(JmxCheck check, Optional<String> action) {
-        // To create the server also starts java.util.logging, and the host may still want to replace either.
-        if (MBeanServerFactory.findMBeanServer(null).isEmpty()) {
+        if (!PlatformServer.exists()) {
             return HealthResult.unhealthy("the process has no MBeans yet");
         }
         HealthResult result = check.check();

@@ -1,6 +1,7 @@
 package dev.outrigger.agent;
 
 import dev.outrigger.metrics.JmxSource;
+import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.settings.Setting;
@@ -63,7 +64,14 @@ final class ConfiguredSidecar {
         }
     }
 
-    private static JmxSource metrics(Settings settings) {
+    private static MetricsSource metrics(Settings settings) {
+        JmxSource source = mbeans(settings);
+        return PlatformServer.onlyHostCanCreate()
+                ? MetricsSource.named(source.name(), () -> PlatformServer.exists() ? source.collect() : List.of())
+                : source;
+    }
+
+    private static JmxSource mbeans(Settings settings) {
         String expected = AgentSettings.PATTERNS + ", or none";
         List<String> patterns = new ArrayList<>(JVM_MBEANS);
         JmxSource source = JmxSource.of(patterns.toArray(String[]::new));

@@ -20,20 +20,27 @@ public final class Launcher {
      * @param options what follows the name of the jar and {@code =}; the JVM passes null if nothing does
      */
     public static void premain(@Nullable String options) {
-        Arguments arguments = new Arguments(options == null ? "" : options);
-        if (!new MainClassFilter(arguments, System.getenv())
-                .accepts(MainClassFilter.mainClass(System.getProperties()))) {
-            return;
+        try {
+            Arguments arguments = new Arguments(options == null ? "" : options);
+            String mainClass = MainClassFilter.mainClass(System.getProperties());
+            if (new MainClassFilter(arguments, System.getenv()).accepts(mainClass)) {
+                requireNewJava();
+                Agent.start(arguments);
+            }
+        } catch (SecurityException e) {
+            // This may be a tool, so the process goes on.
+            System.err.println(PREFIX + "not started: " + e.getMessage() + " (expected: AllPermission for this jar)");
+        } catch (RuntimeException | LinkageError e) {
+            // Otherwise the JVM would abort, with a stack trace and perhaps a core dump.
+            exit(describe(e));
         }
+    }
+
+    private static void requireNewJava() {
         String java = System.getProperty("java.specification.version").replaceFirst("^1\\.", "");
         if (Integer.parseInt(java) < LOWEST_JAVA) {
-            exit("Java: " + java + " (expected: " + LOWEST_JAVA + " or newer, or no -javaagent option for this jar)");
-        }
-        try {
-            Agent.start(arguments);
-        } catch (RuntimeException
-                | LinkageError e) { // The JVM would abort, with a stack trace and perhaps a core dump.
-            exit(describe(e));
+            throw new IllegalStateException("Java: " + java + " (expected: " + LOWEST_JAVA
+                    + " or newer, or no -javaagent option for this jar)");
         }
     }
 
@@ -60,16 +67,15 @@ public final class Launcher {
     /** Returns the message of an error, with its first cause if that says more, such as why a file cannot be read. */
     static String describe(Throwable error) {
         String message = String.valueOf(error.getMessage());
-        if (!message.contains("(expected: ")) {
+        if (error instanceof Error || error.getMessage() == null) {
             message = error.toString();
         }
         Throwable cause = error;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        return cause instanceof FileSystemException
-                ? message + ": " + cause.getClass().getSimpleName()
-                : message;
+        String kind = cause.getClass().getSimpleName();
+        return cause instanceof FileSystemException && !message.contains(kind) ? message + ": " + kind : message;
     }
 
     @SuppressWarnings("SystemExitOutsideMain") // Only the two entry points call it.

@@ -52,7 +52,26 @@ final class MainClassFilter {
             }
         }
         String name = command.substring(0, command.indexOf(' '));
-        return system.getProperty("jdk.module.main.class", name.replace('/', '.'));
+        if (system.getProperty("jdk.module.main") == null) {
+            return name.replace('/', '.');
+        }
+        return name.contains("/") ? name.substring(name.indexOf('/') + 1) : mainClassOfModule(name);
+    }
+
+    /** Uses reflection, since Java 8 has no modules. */
+    private static String mainClassOfModule(String name) {
+        try {
+            Class<?> layer = Class.forName("java.lang.ModuleLayer");
+            Object boot = layer.getMethod("boot").invoke(null);
+            Object module =
+                    ((Optional<?>) layer.getMethod("findModule", String.class).invoke(boot, name)).get();
+            Object descriptor = module.getClass().getMethod("getDescriptor").invoke(module);
+            Optional<?> mainClass =
+                    (Optional<?>) descriptor.getClass().getMethod("mainClass").invoke(descriptor);
+            return mainClass.map(Object::toString).orElse("");
+        } catch (ReflectiveOperationException e) {
+            return "";
+        }
     }
 
     /**
@@ -63,7 +82,7 @@ final class MainClassFilter {
     static List<String> parse(String value) {
         List<String> names = new ArrayList<>();
         for (String item : value.split("[,;]")) {
-            String name = Arguments.unquoted(item);
+            String name = Arguments.unquoted(item).replaceFirst("\\.class$", "");
             if (!name.matches("[\\p{L}\\p{N}_$.]+|\\*")) {
                 throw new IllegalArgumentException();
             }
