@@ -62,7 +62,7 @@ check_jars() {
     for jar in "$1"*.jar; do
         [[ $(unzip -p "$jar" META-INF/MANIFEST.MF) == *"Implementation-Version: $version"$'\r'* ]] || fail "$jar: no version in its manifest"
     done
-    diff <(unzip -Z1 "$1.jar" | sed -n '/[$-]/!s/\.class$//p' | sort) <(unzip -Z1 "$1-sources.jar" | sed -n '/-/!s/\.java$//p' | sort) ||
+    diff <(unzip -Z1 "$1.jar" | sed -n '\#/shaded/#d; /[$-]/!s/\.class$//p' | sort) <(unzip -Z1 "$1-sources.jar" | sed -n '/-/!s/\.java$//p' | sort) ||
         fail "$1-sources.jar: not the sources of all classes"
     diff <(jar --describe-module --file "$1.jar" | sed -n 's/^exports //p' | sort) \
         <(unzip -Z1 "$1-javadoc.jar" | sed -n 's#^[^/]*/\(.*\)/package-summary.html#\1#p' | tr / . | sort) ||
@@ -70,7 +70,7 @@ check_jars() {
 }
 
 check_artifacts() {
-    local artifacts=(outrigger-{backup,backup-tool,bom,core,netty-http,netty-libraries}) artifact base file
+    local artifacts=(outrigger-{agent,backup,backup-tool,bom,core,netty-http,netty-libraries}) artifact base file
     diff <(printf '%s\n' "${artifacts[@]}") <(cd "$published/dev/outrigger" && printf '%s\n' *) || fail "other artifacts were published"
     for artifact in "${artifacts[@]}"; do
         base=$published/dev/outrigger/$artifact/$version/$artifact-$version
@@ -113,3 +113,5 @@ build_node
 run published epoll java --class-path "$project/target/classes:$project/target/jars/*" com.example.node.LogStore
 java -jar "$work/tool.jar" verify "$work/data/published/backups" monday
 [[ $(java -jar "$work/tool.jar" --version) == "outrigger-backup-tool $version" ]] || fail "the tool does not tell the version $version"
+agent=$published/dev/outrigger/outrigger-agent/$version/outrigger-agent-$version.jar
+[[ $(java "-javaagent:$agent=port=0" -jar "$agent" --version) == "outrigger-agent $version" ]] || fail "the published agent does not run"

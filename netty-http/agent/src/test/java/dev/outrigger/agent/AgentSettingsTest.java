@@ -1,0 +1,158 @@
+package dev.outrigger.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.outrigger.health.HealthStatus;
+import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.ProjectFiles;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AgentSettingsTest {
+
+    @TempDir
+    Path directory;
+
+    private static OpsSidecarBuilder sidecar(String options, Map<String, String> environment) {
+        return ConfiguredSidecar.builder(AgentSettings.read(new Arguments(options), environment))
+                .drainDelay(Duration.ZERO);
+    }
+
+    private static String get(OpsSidecar sidecar, String path) throws IOException {
+        return Answer.of(sidecar.address().getPort(), path).body();
+    }
+
+    @Test
+    void argumentsWinOverTheEnvironmentOverTheFileOverThePreset() throws IOException {
+        Path file = Files.writeString(directory.resolve("a"), "preset=Kafka\nport=3\nnode-id=file\nmbeans=file:*\n");
+
+        Settings settings = AgentSettings.read(
+                new Arguments("\"port = 1, config=" + file + ",\""),
+                Map.of("OUTRIGGER_PORT", "2", "OUTRIGGER_NODE_ID", "variable"));
+
+        assertThat(Stream.of("port", "node-id", "mbeans", "main-class", "address")
+                        .map(name -> settings.read(name, "", text -> text).orElseThrow()))
+                .containsExactly("1", "variable", "file:*", "kafka.Kafka", "127.0.0.1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka", "kafka-controller", "zookeeper", "cassandra"})
+    void aPresetMeansTheSameAsAFileAndIsLiveButUnreadyWithoutItsProduct(String name) throws IOException {
+        Path file =
+                Files.writeString(directory.resolve(name), Presets.text(name).orElseThrow());
+        Settings printed = Settings.fromFile(file, AgentSettings.NAMES);
+        assertThat(Presets.settings(name).orElseThrow())
+                .containsKey("main-class")
+                .allSatisfy((key, value) ->
+                        assertThat(printed.read(key, "", text -> text)).hasValue(value));
+
+        try (OpsSidecar sidecar = sidecar("port=0,preset=" + name, Map.of()).start()) {
+            await().until(() ->
+                    Answer.of(sidecar.address().getPort(), "/startup").status() == 200);
+            assertThat(Answer.of(sidecar.address().getPort(), "/livez").status())
+                    .isEqualTo(200);
+            assertThat(sidecar.notReadyReasons()).isNotEmpty().allMatch(reason -> reason.startsWith("check:"));
+            assertThat(get(sidecar, "/") + get(sidecar, "/metrics")).doesNotContain("restart-safety", "restart_safe");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            9404:config.yaml                     | option: '9404:config.yaml' (expected: name=value
+            prot=1                               | such as port
+            port=1,port=2                        | 'port' twice
+            port=                                | port: '' (expected: 0 to 65535)
+            preset=kafak                         | preset: 'kafak' (expected: kafka,
+            config=missing.properties            | 'missing.properties' (expected: a readable
+            main-class=kafka.Kafka server        | main-class: 'kafka.Kafka server'
+            node-id=a b                          | node-id: 'a b'
+            mbeans=a:type=B,name=C               | a value with a comma goes into the file
+            extra-mbeans=a:*;kafka.server        | pattern: 'kafka.server'
+            backup-at=02:00                      | makes no backups
+            metrics-features=protobuf            | does not have the protobuf format
+            maintenance=maybe                    | false or true
+            maintenance=true,address=0.0.0.0     | token-file too
+            check-brokr-effect=none              | check-brokr-mbeans too
+            check-a-mbeans=a:*,check-a-expect=1  | check-a-attribute too
+            check-a-mbeans=a:*,check-a-effect=x  | unready or degraded or none
+            """)
+    void aWrongOptionIsNamed(String options, String message) {
+        assertThatThrownBy(() -> sidecar(options, Map.of())).hasMessageContaining(message);
+    }
+
+    private static OpsSidecarBuilder withCheck(String attribute, String comparison, String effect) {
+        ManagementFactory.getPlatformMBeanServer();
+        return sidecar(
+                "port=0,check-my-jvm-mbeans=java.lang:type=Runtime,check-my-jvm-action=Wait,check-my-jvm-effect="
+                        + effect,
+                Map.of("OUTRIGGER_CHECK_MY_JVM_ATTRIBUTE", attribute, "OUTRIGGER_CHECK_MY_JVM_EXPECT", comparison));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"> 1 && < 5", "=> 1", ">= many", "!=", "1,,2", "1 || 2", "Value == 3"})
+    void anExpressionIsRefused(String comparison) {
+        assertThatThrownBy(() -> withCheck("Uptime", comparison, "unready"))
+                .hasMessageStartingWith("OUTRIGGER_CHECK_MY_JVM_EXPECT: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Uptime                 | == -1, -2,   | -1 or -2
+            Uptime                 | <0           | < 0
+            Uptime                 | <= 0.5       | <= 0.5
+            Uptime                 | > 9999999999 | > 9999999999
+            Uptime                 | >=9999999999 | >= 9999999999
+            BootClassPathSupported | != false     | not false
+            VmName                 | a b , "c, d" | a b or c, d
+            """)
+    void aComparisonIsReadAsPeopleTypeIt(String attribute, String comparison, String expected) {
+        try (OpsSidecar sidecar = withCheck(attribute, comparison, "unready").start()) {
+            await().untilAsserted(() ->
+                    assertThat(get(sidecar, "/ready")).contains("(expected: " + expected + ")", "\"action\":\"Wait\""));
+            assertThat(sidecar.notReadyReasons()).containsExactly("check:my-jvm");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"degraded, DEGRADED", "none, HEALTHY"})
+    void theOtherEffectsLeaveTheNodeReady(String effect, HealthStatus status) {
+        try (OpsSidecar sidecar = withCheck("Uptime", "< 0", effect).start()) {
+            await().until(() -> sidecar.isReady() && sidecar.status() == status);
+        }
+    }
+
+    @Test
+    void metricsFollowThePatternsAndExclusions() throws IOException {
+        Map<String, String> environment =
+                Map.of("OUTRIGGER_EXCLUDE_MBEANS", "java.nio:type=BufferPool, name=direct; java.lang:type=Threading;");
+
+        try (OpsSidecar sidecar = sidecar("port=0,mbeans=none,exclude-attributes=Up*", environment)
+                .start()) {
+            assertThat(get(sidecar, "/metrics"))
+                    .contains("java_lang_start_time", "name=\"mapped\"")
+                    .doesNotContain("java_lang_uptime", "name=\"direct\"", "Threading");
+        }
+    }
+
+    @Test
+    void theReferenceHasEachSetting() throws IOException {
+        assertThat(Files.readString(ProjectFiles.file("docs/reference/agent.md")))
+                .contains(AgentSettings.NAMES.stream()
+                        .map(name -> "| `" + name.replace("*", "NAME") + "` |")
+                        .toList());
+    }
+}
