@@ -56,9 +56,26 @@ class PublishedModelsTest {
 
     @Test
     void kubernetesKnowsEachField() throws IOException {
+assertThat(read("kubernetes.yaml")).hasSize(KINDS.size());
+    }
+
+    @Test
+    void membersWithTheAgentCanFormAQuorumBeforeTheyAreReady() throws IOException {
+        for (String file : List.of("agent-kafka.yaml", "agent-zookeeper.yaml")) {
+            List<HasMetadata> objects = read(file);
+            StatefulSet members = (StatefulSet) objects.get(0);
+            Service service = (Service) objects.get(1);
+
+            assertThat(members.getSpec().getPodManagementPolicy()).isEqualTo("Parallel");
+            assertThat(members.getSpec().getServiceName()).isEqualTo(service.getMetadata().getName());
+            assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
+        }
+    }
+
+    private List<HasMetadata> read(String file) throws IOException {
         List<HasMetadata> objects = new ArrayList<>();
         try (MappingIterator<JsonNode> documents = yaml.readerFor(JsonNode.class)
-                .readValues(Path.of("kubernetes.yaml").toFile())) {
+                .readValues(Path.of(file).toFile())) {
             while (documents.hasNext()) {
                 JsonNode document = documents.next();
                 HasMetadata object = yaml.treeToValue(
@@ -68,7 +85,7 @@ class PublishedModelsTest {
                 objects.add(object);
             }
         }
-        assertThat(objects).hasSize(KINDS.size());
+return objects;
     }
 
     @Test
