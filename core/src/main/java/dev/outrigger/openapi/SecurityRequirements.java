@@ -40,7 +40,10 @@ public record SecurityRequirements(
             trees.put(
                     BEARER,
                     securityScheme(
-                            "http", "A token with the permission read or write. Write includes read.", "bearer"));
+                            "http",
+                            "A token with the permission read or write. Write includes read. Unless the host checks tokens itself,"
+                                    + " a token may also be the password of Basic authentication, and then only reads.",
+                            "bearer"));
         }
         if (certificateRequired || schemes.contains(AuthScheme.CLIENT_CERTIFICATE)) {
             trees.put(CERTIFICATE, securityScheme("mutualTLS", "A client certificate from a trusted authority.", ""));

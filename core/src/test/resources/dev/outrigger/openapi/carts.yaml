@@ -134,5 +134,5 @@ components:
   securitySchemes:
     bearer:
       type: http
-      description: "A token with the permission read or write. Write includes read."
+      description: "A token with the permission read or write. Write includes read. Unless the host checks tokens itself, a token may also be the password of Basic authentication, and then only reads."
       scheme: bearer

@@ -1,5 +1,6 @@
 package dev.outrigger.http.auth;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.file.UnusableFileException;
@@ -12,6 +13,7 @@ import dev.outrigger.http.Request;
 import dev.outrigger.text.TypedText;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates callers by a bearer token (RFC 6750). A request must have exactly one {@code Authorization} header.
+ *
+ * <p>For clients that know nothing else, a token may also be the password of Basic authentication (RFC 7617), with any user name. The
+ * caller may then only read, whatever the permission of the token, because browsers remember such passwords and send them unasked.
  *
  * <p>Several tokens can be valid at the same time, so that a token can be replaced without interruption. The hash of a token is
  * compared with all valid tokens in constant time. Immutable and safe for use by any thread.
@@ -39,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BearerAuth implements Authenticator {
 
-    private static final String SCHEME = "bearer ";
+    private static final String BEARER = "bearer ";
+    private static final String BASIC = "basic ";
 
     private final List<Supplier<List<BearerToken>>> sources;
     private final List<WatchedResource> watched;
@@ -119,10 +125,21 @@ public final class BearerAuth implements Authenticator {
     @Override
     public Optional<Principal> authenticate(Request head) {
         List<String> credentials = head.headers("Authorization");
-        if (credentials.size() != 1 || !credentials.get(0).regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+        if (credentials.size() != 1) {
             return Optional.empty();
         }
-        byte[] presented = BearerToken.digestOf(tokenOf(credentials.get(0)));
+        Optional<String> token = after(BEARER, credentials.get(0));
+        if (token.isPresent()) {
+            return ownerOf(token.get());
+        }
+        return after(BASIC, credentials.get(0))
+                .flatMap(BearerAuth::passwordOf)
+                .flatMap(this::ownerOf)
+                .map(owner -> new Principal(owner.name(), Permission.READ));
+    }
+
+    private Optional<Principal> ownerOf(String secret) {
+        byte[] presented = BearerToken.digestOf(secret);
         Optional<Principal> caller = Optional.empty();
         for (Supplier<List<BearerToken>> source : sources) {
             for (BearerToken token : source.get()) { // No early exit, so that the time is constant.
@@ -134,13 +151,27 @@ public final class BearerAuth implements Authenticator {
         return caller;
     }
 
-    /** Returns what follows the scheme and one or more spaces (RFC 9110, section 11.4). */
-    private static String tokenOf(String credentials) {
-        int start = SCHEME.length();
+    /** Returns what follows the scheme and one or more spaces (RFC 9110, section 11.4). Empty for another scheme. */
+    private static Optional<String> after(String scheme, String credentials) {
+        if (!credentials.regionMatches(true, 0, scheme, 0, scheme.length())) {
+            return Optional.empty();
+        }
+        int start = scheme.length();
         while (start < credentials.length() && credentials.charAt(start) == ' ') {
             start++;
         }
-        return credentials.substring(start);
+        return Optional.of(credentials.substring(start));
+    }
+
+    /** Splits at the last colon: no token has one, whereas the name of a token, which is the obvious user name, may. */
+    private static Optional<String> passwordOf(String base64) {
+        try {
+            String userAndPassword = new String(Base64.getDecoder().decode(base64), ISO_8859_1);
+            int colon = userAndPassword.lastIndexOf(':');
+            return colon < 0 ? Optional.empty() : Optional.of(userAndPassword.substring(colon + 1));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -60,7 +60,7 @@ final class PrometheusTest {
     }
 
     @Test
-    void aNodeThatSpeaksTlsIsScrapedByTokenAndByCertificate() throws Exception {
+    void aNodeThatSpeaksTlsIsScrapedByTokenByPasswordAndByCertificate() throws Exception {
         OpensslCertificates certificates = new OpensslCertificates(directory);
         Path token = Files.writeString(directory.resolve("token"), "secret-token\n");
         try (Node node = new Node(Options.parse(
@@ -75,6 +75,13 @@ final class PrometheusTest {
             String jobs = job("token", opsPort, """
                         authorization:
                           credentials_file: %s
+                        tls_config:
+                          ca_file: %s
+                    """.formatted(token, certificates.certificate("ca")))
+                    + job("password", opsPort, """
+                        basic_auth:
+                          username: prometheus
+                          password_file: %s
                         tls_config:
                           ca_file: %s
                     """.formatted(token, certificates.certificate("ca")))
@@ -93,6 +100,7 @@ final class PrometheusTest {
                     """.formatted(certificates.certificate("ca")));
             try (Running prometheus = prometheus(jobs)) {
                 awaitValue(prometheus, "up{job=\"token\"}", 1);
+                awaitValue(prometheus, "up{job=\"password\"}", 1);
                 awaitValue(prometheus, "up{job=\"certificate\"}", 1);
                 awaitValue(prometheus, "up{job=\"nobody\"}", 0);
                 await().until(() -> api("targets").contains("server returned HTTP status 401 Unauthorized"));

@@ -66,9 +66,17 @@ public final class AccessControl {
                         .withHeader("WWW-Authenticate", challenge)
                         .asException());
         if (!caller.permission().permits(access)) {
-            throw Problem.of(403, "This token may not call this route").asException();
+            throw Problem.of(403, missingPermission(head)).asException();
         }
         return caller;
+    }
+
+    private static String missingPermission(RequestHead head) {
+        boolean basic =
+                head.header("Authorization").orElse("").toLowerCase(Locale.ROOT).startsWith("basic ");
+        return basic
+                ? "This password of Basic authentication may only read. Send a token that may write as 'Authorization: Bearer TOKEN'"
+                : "This token may not call this route";
     }
 
     private Optional<Principal> authenticate(RequestHead head) {
