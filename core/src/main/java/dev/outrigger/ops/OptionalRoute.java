@@ -23,7 +23,13 @@ public enum OptionalRoute {
             Method.POST,
             "/admin/jfr",
             "Records the process with Java Flight Recorder, and returns the recording",
-            false);
+            false),
+
+    /**
+     * {@code POST /admin/maintenance}: takes this node out of traffic, until {@code DELETE} puts it back or the process ends. {@code GET}
+     * tells the state. The node gets the gate {@code maintenance}, which affects neither liveness nor {@code /startup}.
+     */
+    ADMIN_MAINTENANCE(Method.POST, "/admin/maintenance", "Takes this node out of traffic for maintenance", false);
 
     private final Method method;
     private final String path;

@@ -19,6 +19,8 @@ import dev.outrigger.ops.Extension;
 import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.ops.Registrar;
 import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.ops.admin.MaintenanceRoutes;
+import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.secrets.SecretStore;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.shard.ShardProvider;
@@ -390,13 +392,19 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Enables an optional route.
      *
-     * <p>Default: all of them answer 404, because they change the cluster or show internals of the process.
+     * <p>Default: all of them answer 404, because they change the cluster, take the node out of traffic, or show
+     * internals of the process.
      *
      * <p>{@link #start()} throws an {@link IllegalArgumentException} if the route
      * {@linkplain OptionalRoute#needsCluster() needs a cluster} and {@link #cluster} was not called.
      */
     public OpsSidecarBuilder enable(OptionalRoute route) {
         config.enabledRoutes.add(requireNonNull(route, "route"));
+        if (route == OptionalRoute.ADMIN_MAINTENANCE && config.maintenanceGate.isEmpty()) {
+            ReadinessGate gate = MaintenanceRoutes.newGate();
+            new LibraryRegistrar(this).gate(gate);
+            config.maintenanceGate = Optional.of(gate);
+        }
         return this;
     }
 

@@ -44,6 +44,7 @@ import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.admin.ClientRoutes;
 import dev.outrigger.ops.admin.FileMetrics;
 import dev.outrigger.ops.admin.LogMetrics;
+import dev.outrigger.ops.admin.MaintenanceRoutes;
 import dev.outrigger.ops.admin.OpenApiRoute;
 import dev.outrigger.ops.admin.RecordingRoute;
 import dev.outrigger.ops.admin.RegistryRoute;
@@ -275,6 +276,9 @@ final class SidecarAssembly {
                 collector, workerPools.of(Lane.SCRAPE), scheduler, System::nanoTime, config.metricsFeatures));
         routes.addAll(cluster.routes());
         routes.addAll(diagnosticRoutes());
+        if (config.maintenanceGate.isPresent()) {
+            routes.addAll(MaintenanceRoutes.of(config.maintenanceGate.get(), health::report, context.audit()));
+        }
         routes.add(statusRoute(health, lines, previousRun));
         if (config.secrets.isPresent()) {
             routes.addAll(SecretRoutes.of(

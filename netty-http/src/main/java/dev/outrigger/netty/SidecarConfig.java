@@ -9,6 +9,7 @@ import dev.outrigger.cluster.internal.CallTracker;
 import dev.outrigger.cluster.internal.ClusterStateCheck;
 import dev.outrigger.cluster.internal.Connectivity;
 import dev.outrigger.health.HealthVerdict;
+import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
 import dev.outrigger.http.PathTemplate;
@@ -62,6 +63,7 @@ final class SidecarConfig {
     final List<ShutdownHook> shutdownHooks = new ArrayList<>();
     final List<ConnectivityProbe> probes = new ArrayList<>();
     final Set<OptionalRoute> enabledRoutes = EnumSet.noneOf(OptionalRoute.class);
+    Optional<ReadinessGate> maintenanceGate = Optional.empty();
     final Set<MetricsFeature> metricsFeatures = EnumSet.noneOf(MetricsFeature.class);
     final List<Listener> listeners = new ArrayList<>();
     final CertificateCheck certificateCheck = new CertificateCheck();

@@ -10,6 +10,7 @@ import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.ops.OptionalRoute;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,28 @@ final class OneMemberAtATimeTest {
         awaitAnswer(n2, "n2", true);
         assertThat(SidecarClient.statusCode(n1, "/ready")).isEqualTo(503);
         assertThat(SidecarClient.statusCode(n1, "/health/quick")).isEqualTo(200);
+    }
+
+    @Test
+    void theOthersWaitForAMemberInMaintenanceAndTellItsReason() {
+        OpsSidecar n1 = cluster.start("n1", 0, 1, 2);
+        OpsSidecar n2 =
+                cluster.start("n2", cluster.builder("n2", 3, 4, 5).enable(OptionalRoute.ADMIN_MAINTENANCE), "http");
+
+        SidecarClient.sendJson(n2, "POST", "/admin/maintenance", "{\"reason\":\"new disk\"}");
+
+        for (String member : List.of("n1", "n2")) {
+            await().untilAsserted(() -> assertThat(cluster.status(member))
+                    .startsWith("{\"health\":\"healthy\"")
+                    .containsOnlyOnce("new disk")
+                    .containsPattern("\"gate:maintenance\",\"message\":\"new disk\"[^}]*\"member\":\"n2\""));
+        }
+        assertThat(n1.isReady()).isTrue();
+        assertThat(SidecarClient.get(n1, "/cluster/restart-safety").body()).contains("\"members_not_ready\":[\"n2\"]");
+
+        SidecarClient.send(n2, "DELETE", "/admin/maintenance");
+
+        await().untilAsserted(() -> assertThat(cluster.status("n1")).doesNotContain("maintenance"));
     }
 
     private OpsSidecarBuilder withoutDatabase(String name) {

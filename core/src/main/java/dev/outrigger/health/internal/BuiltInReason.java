@@ -42,6 +42,13 @@ public enum BuiltInReason {
             "Repair the cause that the log outrigger.backup names, or restore the table. The node keeps trying to open it.",
             "the table is open, restored or dropped."),
 
+    MAINTENANCE(
+            "gate:maintenance",
+            "An operator has taken the node out of traffic with POST /admin/maintenance or on the status page. The message is their reason.",
+            "the log outrigger.audit, which says who did it.",
+            "When the work is done, end the maintenance on the status page of the node, or send DELETE to its maintenance route.",
+            "the maintenance has been ended, or the node has been restarted."),
+
     CHECK(
             "check:NAME",
             "A critical check does not pass. Its message in /ready says why.",

@@ -90,6 +90,9 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
     }
 
     private static Explanation of(GateReport gate) {
+        if (gate.isMaintenance()) {
+            return new Explanation(describe(gate), BuiltInReason.MAINTENANCE);
+        }
         if (BuiltInReason.CLOSED_TABLES.label().equals(GATE + gate.libraryName().orElse(""))) {
             return new Explanation(describe(gate), BuiltInReason.CLOSED_TABLES);
         }

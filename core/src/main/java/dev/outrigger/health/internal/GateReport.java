@@ -19,9 +19,17 @@ public record GateReport(
         Optional<Progress> progress,
         Optional<String> libraryName) {
 
+    /** The name that the library declares for the gate that operators close. */
+    public static final String MAINTENANCE = "maintenance";
+
     /** Creates the report of a gate of the host. */
     public GateReport(String name, boolean open, boolean hasBeenOpen, String reason, Optional<Progress> progress) {
         this(name, open, hasBeenOpen, reason, progress, Optional.empty());
+    }
+
+    /** Tells whether this is the library's gate of maintenance, under any name. */
+    public boolean isMaintenance() {
+        return MAINTENANCE.equals(libraryName.orElse(""));
     }
 
     GateReport ofLibrary(String declaredName) {

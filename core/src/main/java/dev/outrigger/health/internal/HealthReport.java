@@ -183,6 +183,16 @@ public record HealthReport(
         return lifecycle == Lifecycle.DRAINING || lifecycle == Lifecycle.CLOSED;
     }
 
+    /** Returns the text of the operator while the node is in maintenance. It is never shown to anonymous readers. */
+    public Optional<String> maintenanceReason() {
+        for (GateReport gate : gates) {
+            if (!gate.open() && gate.isMaintenance()) {
+                return Optional.of(gate.reason());
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Returns the names of the checks that fail. */
     public List<String> failedChecks() {
         List<String> failed = new ArrayList<>();

@@ -39,6 +39,7 @@ public final class StatusPage {
             "facts.js",
             "icon.svg",
             "main.js",
+            "maintenance.js",
             "members.js",
             "metrics.js",
             "moved.js",

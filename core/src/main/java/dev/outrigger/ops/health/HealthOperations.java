@@ -29,7 +29,7 @@ final class HealthOperations {
                         UNAVAILABLE,
                         "Traffic should go to another node. This does not mean that a restart helps.",
                         Response.TEXT,
-                        JsonSchema.enumOf("UNAVAILABLE"));
+                        JsonSchema.enumOf("UNAVAILABLE", "UNAVAILABLE: maintenance"));
         return withWait(quick);
     }
 

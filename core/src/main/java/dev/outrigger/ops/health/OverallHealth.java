@@ -68,6 +68,9 @@ record OverallHealth(OverallStatus status, String message) {
         if (report.shards().counts().isEmpty()) {
             return new OverallHealth(OverallStatus.UNKNOWN, "The shards are not known yet");
         }
+        if (report.maintenanceReason().isPresent()) {
+            return new OverallHealth(OverallStatus.HEALTHY, "In maintenance");
+        }
         return new OverallHealth(
                 OverallStatus.HEALTHY, report.shards().isEmpty() ? "All is well; no shards here" : "All is well");
     }

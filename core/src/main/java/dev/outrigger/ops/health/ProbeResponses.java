@@ -43,7 +43,7 @@ record ProbeResponses(
         ETags tags = new ETags(
                 new VerdictETag("health", healthVerdict(report), number),
                 new VerdictETag("ready", readyVerdict(report), number),
-                new VerdictETag("quick", report.takesTraffic(), number),
+                new VerdictETag("quick", quickVerdict(report), number),
                 new VerdictETag("startup", report.started(), number));
         return of(report, healthJson, tags, quick(report, tags.quick()));
     }
@@ -52,7 +52,7 @@ record ProbeResponses(
         ETags tags = new ETags(
                 etags.health().next(healthVerdict(newReport)),
                 etags.ready().next(readyVerdict(newReport)),
-                etags.quick().next(newReport.takesTraffic()),
+                etags.quick().next(quickVerdict(newReport)),
                 etags.startup().next(newReport.started()));
         boolean sameQuick = tags.quick().number() == etags.quick().number();
         return of(newReport, healthJson, tags, sameQuick ? quick : quick(newReport, tags.quick()));
@@ -107,7 +107,14 @@ record ProbeResponses(
     private static CompleteResponse quick(HealthReport report, VerdictETag tag) {
         // Degraded shards still get 200: a load balancer that removes degraded nodes turns one fault into an outage.
         boolean ok = report.takesTraffic();
-        return Response.text(ok ? 200 : 503, ok ? "OK" : "UNAVAILABLE").withHeader("ETag", tag.headerValue());
+        return Response.text(ok ? 200 : 503, quickVerdict(report)).withHeader("ETag", tag.headerValue());
+    }
+
+    private static String quickVerdict(HealthReport report) {
+        if (report.takesTraffic()) {
+            return "OK";
+        }
+        return report.maintenanceReason().isPresent() ? "UNAVAILABLE: maintenance" : "UNAVAILABLE";
     }
 
     private static List<Object> healthVerdict(HealthReport report) {

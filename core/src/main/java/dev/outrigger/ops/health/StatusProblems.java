@@ -4,6 +4,8 @@ import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.MemberProblem;
+import dev.outrigger.cluster.internal.MemberRow;
+import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.HealthReport;
@@ -11,6 +13,7 @@ import dev.outrigger.json.JsonSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Lists what is wrong on this node and in its cluster, each with what to do. Causes come before their consequences: shards that are not well are
@@ -26,6 +29,9 @@ final class StatusProblems {
     static final String LEAVE_FAILED = "the node could not leave its cluster";
 
     private static final String SHARDS = BuiltInReason.SHARDS.label();
+
+    /** The reason of another member, whose gate may have given way to one of its host. */
+    private static final Pattern MAINTENANCE = Pattern.compile("gate:(maintenance|outrigger-maintenance(-[0-9]+)?)");
 
     private final List<Entry> entries = new ArrayList<>();
 
@@ -118,6 +124,19 @@ final class StatusProblems {
             String message = "No member serves " + count + (count == 1 ? " shard" : " shards");
             entries.add(new Entry(Optional.empty(), MemberProblem.of(BuiltInReason.MISSING_SHARDS, message)));
         }
+        cluster.rows().stream()
+                .filter(row -> !row.address().equals(cluster.self()))
+                .forEach(this::addMaintenance);
+    }
+
+    /** A member in maintenance is usually healthy, so nothing else tells why it is not ready. */
+    private void addMaintenance(MemberRow row) {
+        row.summary().flatMap(MemberSummary::details).stream()
+                .flatMap(details -> details.problems().stream())
+                .filter(problem -> MAINTENANCE.matcher(problem.reason()).matches())
+                .map(problem -> new Entry(Optional.of(row.address()), problem))
+                .filter(entry -> !entries.contains(entry))
+                .forEach(entries::add);
     }
 
     /**

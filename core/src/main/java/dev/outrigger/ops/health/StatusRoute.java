@@ -3,6 +3,7 @@ package dev.outrigger.ops.health;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.Lifecycle;
+import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
@@ -47,6 +48,7 @@ public final class StatusRoute implements Handler {
                             .field("ready", JsonSchema.bool())
                             .field("may_write", JsonSchema.bool())
                             .field(LibraryNames.FIELD, LibraryNames.SCHEMA)
+                            .optional("maintenance", JsonSchema.bool())
                             .optional("headline", JsonSchema.string())
                             .optional("problems", JsonSchema.listOf(StatusProblems.SCHEMA))
                             .optional("previous_run", PreviousRun.SCHEMA)
@@ -151,6 +153,9 @@ public final class StatusRoute implements Handler {
                     .field("ready", report.isReady())
                     .field("may_write", mayWrite(request));
             node.names().write(json);
+            report.gates().stream()
+                    .filter(GateReport::isMaintenance)
+                    .forEach(gate -> json.field("maintenance", !gate.open()));
             headline.ifPresent(text -> json.field("headline", text));
             if (request.canSeeDetails()) {
                 json.objects(

@@ -104,7 +104,7 @@ public final class StatusText implements Handler {
                         Headline.of(lines).isPresent()),
                 "reasons are for callers with read permission");
         table.addBlank();
-        addNode(table, report);
+        addNode(table, report, DetailLevel.SUMMARY);
         table.addAll("checks", checks(report, DetailLevel.SUMMARY));
         table.add("see", node.pathPrefix() + "/ready?verbose");
     }
@@ -117,7 +117,7 @@ public final class StatusText implements Handler {
                 "do",
                 nextSteps(StatusProblems.of(report, node.nodeId(), clusterHealth, leaveHasFailed.getAsBoolean())));
         table.addBlank();
-        addNode(table, report);
+        addNode(table, report, DetailLevel.FULL);
         clusterHealth.ifPresent(known -> table.addAll("members", members(known)));
         table.addAll("checks", checks(report, DetailLevel.FULL));
         if (report.shards().counts().map(ShardCounts::total).orElse(1) > 0) {
@@ -183,11 +183,14 @@ public final class StatusText implements Handler {
         return reason + ": " + Explanation.of(report, reason).message();
     }
 
-    private void addNode(Table table, HealthReport report) {
+    private void addNode(Table table, HealthReport report, DetailLevel detailLevel) {
+        String maintenance = report.maintenanceReason()
+                .map(reason -> ", in maintenance" + (detailLevel == DetailLevel.FULL ? ": " + reason : ""))
+                .orElse("");
         table.add(
                 "node",
                 node.nodeId() + ", version " + node.version() + ", up for " + brief(report.uptime())
-                        + (report.isReady() ? ", ready" : ", not ready"));
+                        + (report.isReady() ? ", ready" : ", not ready") + maintenance);
     }
 
     private static List<String> members(ClusterHealth cluster) {

@@ -154,6 +154,11 @@ addEventListener('hashchange', () => {
     refreshSlowly();
 });
 
+addEventListener('statuschange', () => {
+    refresh();
+    load(checks.history(state));
+});
+
 await refresh();
 await readRoutes();
 repeat(2, refresh);

@@ -4,6 +4,7 @@ import { chart } from './chart.js';
 import { lastChanges } from './checks.js';
 import { h } from './dom.js';
 import { facts } from './facts.js';
+import { maintenance } from './maintenance.js';
 import { members, pagesOfMembers } from './members.js';
 import { history } from './metrics.js';
 import { problems } from './problems.js';
@@ -18,11 +19,13 @@ export function render(state) {
     return [
         problems(state),
         state.status && state.extension?.note(state),
+        state.status?.maintenance && maintenance(state.status),
         state.status && facts(state),
         state.status?.cluster?.nodes.length > 1 && members(state),
         state.status && history().length > 0 && h('div', { id: 'charts' }, history().map(chart)),
         state.status && lastChanges(state.changes),
         state.health && passingChecks(state.health),
+        !state.status?.maintenance && maintenance(state.status),
     ];
 }
 

@@ -13,6 +13,7 @@ const VERDICTS = {
 };
 
 const NOT_READY = ['bad', 'Not ready'];
+const MAINTENANCE = ['warn', 'In maintenance'];
 const NO_REQUESTS = 'This node takes no traffic';
 const REQUESTS = 'This node takes traffic';
 
@@ -31,9 +32,11 @@ export function verdict({ status, ready }) {
         return { tone: 'bad', title: 'No answer', reason: 'This node does not answer. The page keeps asking.' };
     }
     if (status) {
-        const [tone, title] = STAGES[status.lifecycle] ?? (status.ready || status.health === 'error' ? VERDICTS[status.health] : NOT_READY);
+        const notReady = status.maintenance && status.health === 'healthy' ? MAINTENANCE : NOT_READY;
+        const [tone, title] = STAGES[status.lifecycle] ?? (status.ready || status.health === 'error' ? VERDICTS[status.health] : notReady);
         const { headline } = status;
-        const traffic = !status.ready ? NO_REQUESTS : status.health === 'healthy' && !headline ? '' : REQUESTS;
+        const traffic = status.maintenance && title !== MAINTENANCE[1] ? 'This node is in maintenance, and takes no traffic'
+            : !status.ready ? NO_REQUESTS : status.health === 'healthy' && !headline ? '' : REQUESTS;
         const reason = [traffic, consequence(status)].filter(Boolean).join('. ');
         return headline && tone === 'good'
             ? { tone: 'warn', title: headline, reason: `All checks pass. ${reason}` }
@@ -49,6 +52,7 @@ function consequence({ health, headline, message, problems = [] }) {
     const members = problems.map(problem => problem.member);
     const isListed = part =>
         part === headline
+        || part === MAINTENANCE[1]
         || part.startsWith('Not well: ')
         || members.includes(part.split(/:? /)[0])
         || (part.endsWith('on no member that answers') && problems.some(problem => problem.reason === 'missing_shards'))

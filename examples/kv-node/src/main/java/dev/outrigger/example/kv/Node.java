@@ -142,6 +142,7 @@ public final class Node implements AutoCloseable {
                 .enable(OptionalRoute.CLUSTER_LEAVE)
                 .enable(OptionalRoute.CLUSTER_DOWN)
                 .enable(OptionalRoute.ADMIN_JFR)
+                .enable(OptionalRoute.ADMIN_MAINTENANCE)
                 .install(backups)
                 .start();
     }

@@ -51,6 +51,7 @@ class DescribedInputsTest {
             entry("ClusterRoutes", "\\w+ /cluster/(shards|leave|down)"),
             entry("SecretRoutes", "PUT /api/v1/secrets/.*"),
             entry("RecordingRoute", "POST /admin/jfr"),
+            entry("MaintenanceRoutes", "POST /admin/maintenance"),
             entry("JobRoutes", "GET /api/v1/jobs.*"),
             entry("JobResponse", "POST /api/v1/backup"),
             entry("BackupRequestBody", "POST /api/v1/backup"),

@@ -61,9 +61,14 @@ final class OpenApiTest {
 
     /** The request bodies. */
     private static final Map<String, String> BODIES = Map.of(
-            "/api/v1/secrets/{key}", "{\"value\":\"x\"}",
-            "/cluster/down", "{\"address\":\"other\"}",
-            "/admin/jfr", "{\"seconds\":1}");
+            "/api/v1/secrets/{key}",
+            "{\"value\":\"x\"}",
+            "/cluster/down",
+            "{\"address\":\"other\"}",
+            "/admin/maintenance",
+            "{\"reason\":\"new disk\"}",
+            "/admin/jfr",
+            "{\"seconds\":1}");
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -76,6 +76,7 @@ final class OpenApiCheckTest {
         askTheReads();
         askForBackups();
         askForJobs();
+        askForMaintenance();
         askTheWrites();
         assertThat(called).containsExactlyInAnyOrderElementsOf(promised.operations());
     }
@@ -227,6 +228,18 @@ final class OpenApiCheckTest {
             write(409, "POST /api/v1/jobs/{id}/" + change, "/api/v1/jobs/" + id + "/" + change, "");
             write(404, "POST /api/v1/jobs/{id}/" + change, "/api/v1/jobs/none/" + change, "");
         }
+    }
+
+    private void askForMaintenance() throws Exception {
+        String path = "/admin/maintenance";
+        write(400, "POST " + path, path, "{\"reason\":\"\"}");
+        write(415, "POST " + path, path, "");
+        write(200, "POST " + path, path, "{\"reason\":\"new disk\"}");
+        get(200, path);
+        get(200, "/api/v1/status");
+        get(503, "/health/quick");
+        get(503, "/ready");
+        write(200, "DELETE " + path, path, "");
     }
 
     private void askTheWrites() throws Exception {

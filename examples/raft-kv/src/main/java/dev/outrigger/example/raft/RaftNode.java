@@ -122,6 +122,7 @@ final class RaftNode implements AutoCloseable {
             builder.enable(OptionalRoute.CLUSTER_LEAVE)
                     .enable(OptionalRoute.CLUSTER_DOWN)
                     .enable(OptionalRoute.ADMIN_JFR)
+                    .enable(OptionalRoute.ADMIN_MAINTENANCE)
                     .install(backups);
         }
         if (options.backupsLackToken()) {
