@@ -53,6 +53,7 @@ function ask(question, verb, act, content) {
         h('p', { class: 'bar' }, h('button', { class: 'primary' }, verb), h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'))));
     const dialog = /** @type {HTMLDialogElement} */ (h('dialog', { 'aria-labelledby': 'question' }, h('form', { method: 'dialog' }, fields)));
     dialog.addEventListener('close', () => dialog.remove());
+    dialog.addEventListener('input', () => problem.toggleAttribute('hidden', true));
     // Escape would hide the dialog, but not stop the request.
     dialog.addEventListener('cancel', event => fields.disabled && event.preventDefault());
     dialog.addEventListener('submit', async event => {

@@ -39,6 +39,7 @@ class MaintenancePageTest {
             browser.type("#maintenance-reason", " \n");
             browser.await(() -> browser.text("dialog").contains("reason: blank"));
             browser.type("#maintenance-reason", REASON);
+            assertThat(browser.text("dialog")).doesNotContain("reason: blank");
             browser.lookAt("maintenance-dialog");
             click(browser, "Begin maintenance");
 
