@@ -15,7 +15,11 @@ const fact = (name, value, note, link) =>
 function restart({ cluster }, safety) {
     const nodes = cluster?.nodes ?? [];
     if (nodes.length < 2) {
-        return safety && !safety.safe ? ['Not now', safety.problems?.[0]?.message] : ['Yes', 'this node may go down'];
+        const isSafe = safety?.safe ?? nodes[0]?.restart_safe;
+        if (isSafe == null) {
+            return ['Unknown', 'the sidecar cannot tell'];
+        }
+        return isSafe ? ['Yes', 'this node may go down'] : ['Not now', safety?.problems?.[0]?.message];
     }
     const names = list => list.map(node => node.address).join(', ');
     const safe = nodes.filter(node => node.restart_safe);

@@ -45,6 +45,7 @@ class MaintenancePageTest {
 
             browser.await(() -> browser.text("#verdict h1").equals("In maintenance"));
             assertThat(sidecar.isReady()).isFalse();
+            assertThat(browser.text("#facts")).contains("May be restarted\nUnknown");
             browser.lookAt("maintenance");
 
             click(browser, "Forget the token");
