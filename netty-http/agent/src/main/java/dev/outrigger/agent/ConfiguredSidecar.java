@@ -4,6 +4,7 @@ import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class ConfiguredSidecar {
                 AgentSettings.refuse(
                         settings, "maintenance", "token-file too, since other machines can reach the address");
             }
-            // MAINT
+            sidecar.enable(OptionalRoute.ADMIN_MAINTENANCE);
         }
         return sidecar;
     }

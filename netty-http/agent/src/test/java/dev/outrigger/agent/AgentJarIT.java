@@ -167,7 +167,8 @@ class AgentJarIT {
                     "oauth2-bearer=" + token
                             + "\nheader=Content-Type:application/json\ndata={\"reason\":\"new-disk\"}");
             assertThat(changed).contains("new-disk");
-            assertThat(call.apply("/ready", "oauth2-bearer=" + token)).contains("not_ready", "new-disk");
+            await().untilAsserted(() ->
+                    assertThat(call.apply("/ready", "oauth2-bearer=" + token)).contains("not_ready", "new-disk"));
         }
     }
 
