@@ -61,6 +61,28 @@ class AgentJarIT {
         return Running.start(directory, "host", command(options, directory.toString()));
     }
 
+    private static void createCertificate(String certificate, String key) {
+        Running.toEnd(
+                List.of(
+                        Programs.path("openssl"),
+                        "req",
+                        "-x509",
+                        "-newkey",
+                        "rsa:2048",
+                        "-nodes",
+                        "-days",
+                        "365",
+                        "-subj",
+                        "/CN=node",
+                        "-addext",
+                        "subjectAltName=IP:127.0.0.1",
+                        "-keyout",
+                        key,
+                        "-out",
+                        certificate),
+                "");
+    }
+
     private void step(String name) throws IOException {
         Files.createFile(directory.resolve(name));
     }
@@ -114,25 +136,7 @@ class AgentJarIT {
         String curl = Programs.path("curl");
         String certificate = directory + "/certificate.pem";
         String key = directory + "/key.pem";
-        Running.toEnd(
-                List.of(
-                        Programs.path("openssl"),
-                        "req",
-                        "-x509",
-                        "-newkey",
-                        "rsa:2048",
-                        "-nodes",
-                        "-days",
-                        "365",
-                        "-subj",
-                        "/CN=node",
-                        "-addext",
-                        "subjectAltName=IP:127.0.0.1",
-                        "-keyout",
-                        key,
-                        "-out",
-                        certificate),
-                "");
+        createCertificate(certificate, key);
         String token = "0123456789abcdef".repeat(2);
         Path tokens = Files.writeString(directory.resolve("tokens"), "operator write " + token);
         BiFunction<String, String, String> call = (path, options) -> Running.toEnd(
