@@ -20,7 +20,7 @@ import javax.management.ObjectName;
 
 /**
  * A check that reads MBeans. It fails while no MBean matches any of its patterns, also after the last one has gone. It can also compare one
- * attribute, and its message then has the value that it has seen. Immutable: each comparison returns a copy.
+ * attribute, and the message of a failure then has the value that it has seen. Immutable: each comparison returns a copy.
  *
  * <pre>{@code
  * .check("broker", readiness(), JmxCheck.of("kafka.server:type=KafkaServer,name=BrokerState").is("Value", 3))

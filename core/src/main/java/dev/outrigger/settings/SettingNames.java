@@ -28,7 +28,7 @@ final class SettingNames {
                 throw new IllegalArgumentException(
                         "own name: '" + name + "' (expected: lower case, digits, hyphens and *)");
             }
-            keys.add(name.replace("*", "name"));
+            keys.add(name);
             ownKeys.add(Pattern.compile(name.replace("*", "[a-z0-9][a-z0-9-]*")));
         }
     }
@@ -44,7 +44,9 @@ final class SettingNames {
     /** Returns the key of a name, if the name is known and spelled as this source spells it. */
     Optional<String> keyOf(String name) {
         String key = variables ? normalized(name) : name;
-        return spelled(key).equals(name) && (keys.contains(key) || isOfHost(key)) ? Optional.of(key) : Optional.empty();
+        return spelled(key).equals(name) && ((keys.contains(key) && !key.contains("*")) || isOfHost(key))
+                ? Optional.of(key)
+                : Optional.empty();
     }
 
     boolean isOfHost(String key) {

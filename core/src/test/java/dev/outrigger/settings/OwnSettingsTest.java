@@ -38,7 +38,7 @@ class OwnSettingsTest {
         assertThatThrownBy(() -> Settings.of(Map.of("table.Users.size", "1"), OWN))
                 .hasMessageEndingWith("such as table-users-size)");
         assertThatThrownBy(() -> Settings.of(Map.of("table-a-sise", "1"), OWN))
-                .hasMessageEndingWith("such as table-name-size)");
+                .hasMessageEndingWith("such as table-*-size)");
     }
 
     @Test

@@ -67,6 +67,9 @@ final class AgentSettings {
     }
 
     private static Settings of(Map<String, String> arguments) {
+        if (arguments.containsKey("host")) { // The name in Jolokia, to which "port" would be the most similar.
+            throw new IllegalArgumentException("setting: 'host' (expected: address)");
+        }
         try {
             return Settings.of(arguments, NAMES);
         } catch (IllegalArgumentException e) {

@@ -24,6 +24,9 @@ final class ConfiguredChecks {
     private static final CheckOptions OPTIONS =
             CheckOptions.readiness().interval(Duration.ofSeconds(1)).timeout(Duration.ofSeconds(5));
 
+    private static final String WHILE_MISSING =
+            "Wait until the node has started. If the MBean stays missing, check the preset and the pattern.";
+
     private static final String PREFIX = "check-";
     private static final String COMPARISONS =
             "values such as 3 or NORMAL, separated by commas; != and such values; or one of > >= < <= and a number";
@@ -56,17 +59,18 @@ final class ConfiguredChecks {
         }
         String scope = AgentSettings.choice(settings, prefix + "scope", "local", "cluster", "external");
         CheckOptions options = OPTIONS.scope(CheckScope.valueOf(scope.toUpperCase(Locale.ROOT)));
-        JmxCheck check = checkOf(settings, prefix);
-        Optional<String> action = settings.read(prefix + "action", "what an operator should do", text -> text);
-        sidecar.check(name, effect.equals("degraded") ? options.nonCritical() : options, () -> run(check, action));
-    }
-
-    private static JmxCheck checkOf(Settings settings, String prefix) {
-        requireBeside(settings, prefix + "attribute", prefix + "expect");
-        requireBeside(settings, prefix + "expect", prefix + "attribute");
         JmxCheck exists = settings.read(
                         prefix + "mbeans", AgentSettings.PATTERNS, text -> JmxCheck.of(AgentSettings.patterns(text)))
                 .orElseThrow();
+        JmxCheck check = withComparison(exists, settings, prefix);
+        Optional<String> action = settings.read(prefix + "action", "what an operator should do", text -> text);
+        sidecar.check(
+                name, effect.equals("degraded") ? options.nonCritical() : options, () -> run(exists, check, action));
+    }
+
+    private static JmxCheck withComparison(JmxCheck exists, Settings settings, String prefix) {
+        requireBeside(settings, prefix + "attribute", prefix + "expect");
+        requireBeside(settings, prefix + "expect", prefix + "attribute");
         return settings.read(prefix + "attribute", "the name of an attribute", text -> text)
                 .flatMap(attribute ->
                         settings.read(prefix + "expect", COMPARISONS, text -> compare(exists, attribute, text)))
@@ -101,11 +105,16 @@ final class ConfiguredChecks {
         return values.stream().map(value -> Arguments.unquoted(value.group(1))).toArray();
     }
 
-    private static HealthResult run(JmxCheck check, Optional<String> action) {
+    private static HealthResult run(JmxCheck exists, JmxCheck check, Optional<String> action) {
         if (!PlatformServer.exists()) {
             return HealthResult.unhealthy("the process has no MBeans yet");
         }
         HealthResult result = check.check();
-        return result.status() == HealthStatus.HEALTHY ? result : result.withAction(action.orElse(null));
+        if (result.status() == HealthStatus.HEALTHY) {
+            return result;
+        }
+        // The action of a comparison is for a bad value. A node that only starts must not ask for a new disk.
+        boolean nothingToCompare = !check.equals(exists) && exists.check().status() != HealthStatus.HEALTHY;
+        return result.withAction(nothingToCompare ? WHILE_MISSING : action.orElse(null));
     }
 }

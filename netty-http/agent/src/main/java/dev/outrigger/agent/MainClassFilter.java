@@ -22,7 +22,7 @@ import java.util.jar.Manifest;
  * Tells a server from the command-line tools that inherit its options, by the setting {@code main-class}. Runs on Java 8.
  *
  * <p>It looks this setting up without {@link AgentSettings}, since a tool must work whatever is wrong with the other settings, and also if it
- * has an older JVM, or a user who may not read the file.
+ * has an older JVM. A file that cannot be read counts as empty here.
  */
 final class MainClassFilter {
 
@@ -83,7 +83,7 @@ final class MainClassFilter {
         List<String> names = new ArrayList<>();
         for (String item : value.split("[,;]")) {
             String name = Arguments.unquoted(item).replaceFirst("\\.class$", "");
-            if (!name.matches("[\\p{L}\\p{N}_$.]+|\\*")) {
+            if (!name.matches("[\\p{L}\\p{N}_$.]+|\\*") || name.endsWith(".jar")) {
                 throw new IllegalArgumentException();
             }
             names.add(name.matches("(?i)any|none") ? "*" : name);

@@ -79,6 +79,8 @@ class AgentSettingsTest {
             preset=kafak                         | preset: 'kafak' (expected: kafka,
             config=missing.properties            | 'missing.properties' (expected: a readable
             main-class=kafka.Kafka server        | main-class: 'kafka.Kafka server'
+            main-class=node.jar                  | main-class: 'node.jar'
+            host=127.0.0.1                       | (expected: address)
             node-id=a b                          | node-id: 'a b'
             mbeans=a:type=B,name=C               | a value with a comma goes into the file
             extra-mbeans=a:*;kafka.server        | pattern: 'kafka.server'
@@ -132,6 +134,19 @@ class AgentSettingsTest {
     void theOtherEffectsLeaveTheNodeReady(String effect, HealthStatus status) {
         try (OpsSidecar sidecar = withCheck("Uptime", "< 0", effect).start()) {
             await().until(() -> sidecar.isReady() && sidecar.status() == status);
+        }
+    }
+
+    @Test
+    void theActionForABadValueIsNotShownWhileTheMBeanIsMissing() {
+        ManagementFactory.getPlatformMBeanServer();
+        String options = "port=0,check-a-mbeans=a:*,check-a-attribute=Broken,check-a-expect=0,check-a-action=Repair,"
+                + "check-b-mbeans=b:*,check-b-action=Connect";
+
+        try (OpsSidecar sidecar = sidecar(options, Map.of()).start()) {
+            await().untilAsserted(() -> assertThat(get(sidecar, "/ready"))
+                    .contains("Wait until", "Connect")
+                    .doesNotContain("Repair"));
         }
     }
 
