@@ -25,6 +25,10 @@
         <module>listeners</module>
         <module>registries</module>
         <module>engines</module>
+        <module>agent-check</module>
+        <module>agent-zookeeper</module>
+        <module>agent-kafka</module>
+        <module>agent-cassandra</module>
     </modules>
 
     <properties>
@@ -32,6 +36,11 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <maven.deploy.skip>true</maven.deploy.skip>
         <maven.install.skip>true</maven.install.skip>
+
+        <cassandra.version>5.0.9</cassandra.version>
+        <junit.version>6.1.3</junit.version>
+        <kafka.version>4.4.0</kafka.version>
+        <zookeeper.version>3.9.6</zookeeper.version>
 
         <!-- exec:java visits every module; a host says false, and names its class. -->
         <exec.skip>true</exec.skip>
@@ -45,7 +54,7 @@
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
-            <version>6.1.3</version>
+            <version>${junit.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -73,6 +82,19 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>3.11.0</version>
+                    <executions>
+                        <!-- The tests of the agent start a product with these jars, so everything of Outrigger has the scope "test" there. -->
+                        <execution>
+                            <id>product-class-path</id>
+                            <goals>
+                                <goal>build-classpath</goal>
+                            </goals>
+                            <configuration>
+                                <includeScope>runtime</includeScope>
+                                <outputFile>${project.build.directory}/class-path.txt</outputFile>
+                            </configuration>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>

@@ -24,7 +24,7 @@
         <dependency>
             <groupId>org.apache.cassandra</groupId>
             <artifactId>cassandra-all</artifactId>
-            <version>5.0.9</version>
+            <version>${cassandra.version}</version>
         </dependency>
         <dependency>
             <groupId>dev.outrigger</groupId>

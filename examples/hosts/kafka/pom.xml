@@ -16,7 +16,6 @@
     <description>A Kafka broker in KRaft mode with the sidecar in its process</description>
 
     <properties>
-        <kafka.version>4.4.0</kafka.version>
         <exec.skip>false</exec.skip>
         <exec.mainClass>dev.outrigger.example.hosts.KafkaNode</exec.mainClass>
     </properties>

@@ -24,7 +24,7 @@
         <dependency>
             <groupId>org.apache.zookeeper</groupId>
             <artifactId>zookeeper</artifactId>
-            <version>3.9.6</version>
+            <version>${zookeeper.version}</version>
         </dependency>
         <!-- ZooKeeper's server needs these two, and leaves them to whoever embeds it. -->
         <dependency>

@@ -1,0 +1,61 @@
+package dev.outrigger.example.hosts.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.ProjectFiles;
+import dev.outrigger.testing.Running;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** Starts the processes of a test, and kills them after it. If the test fails, prints the end of their output. */
+public final class Processes implements AfterEachCallback {
+
+    private static final int PRINTED_CHARACTERS = 5_000;
+
+    private final Supplier<Path> directory;
+    private final List<Running> started = new ArrayList<>();
+
+    /** Takes a supplier, because JUnit creates the temporary directory after the extensions. */
+    public Processes(Supplier<Path> directory) {
+        this.directory = directory;
+    }
+
+    /** Starts a product with the agent, and waits until the agent listens. More options may follow the preset, after a comma. */
+    public AgentNode start(String preset, Product product) {
+        Path jar = ProjectFiles.file("netty-http/agent/target/outrigger-agent.jar");
+        assertThat(jar).as("the agent, which 'mvn package' builds").exists();
+        int port = FreePorts.next();
+        String option = "-javaagent:" + jar + "=preset=" + preset + ",port=" + port;
+        Running process = start(product.with(option).command());
+        await("the port of the agent").failFast(() -> !process.isAlive()).until(() -> FreePorts.accepts(port));
+        return new AgentNode(process, port, option);
+    }
+
+    public Running start(List<String> command) {
+        Running process = Running.start(directory(), "process-" + started.size(), command);
+        started.add(process);
+        return process;
+    }
+
+    Path directory() {
+        return directory.get();
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        started.forEach(Running::close);
+        if (context.getExecutionException().isPresent()) {
+            for (Running process : started) {
+                String output = process.output();
+                System.out.println("Output of process " + started.indexOf(process) + ":");
+                System.out.println(output.substring(Math.max(0, output.length() - PRINTED_CHARACTERS)));
+            }
+        }
+    }
+}
