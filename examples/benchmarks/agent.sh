@@ -1,0 +1,158 @@
+#!/usr/bin/env bash
+# Compares the agent with jmx_exporter in a Kafka broker with 1,000 partitions: CPU for a scrape, time added to the start, and RSS.
+# README.md describes the method. Needs Linux, JDK 17, Maven and curl.
+#
+# Exits with status 1 if a goal is missed.
+#
+#   STARTS=5 WARM_UPS=30 SCRAPES=30 examples/benchmarks/agent.sh
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+export LC_ALL=C.UTF-8
+
+starts=${STARTS:-5}
+warm_ups=${WARM_UPS:-30}
+scrapes=${SCRAPES:-30}
+partitions=1000
+idle_seconds=5
+variants=(plain agent exporter cached)
+# The heap and the collector of Kafka's start script.
+jvm=(-Xms1g -Xmx1g -XX:+UseG1GC -XX:MaxGCPauseMillis=20)
+metrics_port=18093
+broker_address=127.0.0.1:18094
+controller_address=127.0.0.1:18095
+code=0
+
+work=$(mktemp -d)
+broker=
+trap 'if [[ -n $broker ]]; then kill -KILL "$broker" && wait; fi 2>/dev/null || true; rm -rf "$work"' EXIT
+
+now_ms() { echo $((${EPOCHREALTIME/./} / 1000)); }
+
+cpu_ms() { awk -v tick="$(getconf CLK_TCK)" '{ printf "%d\n", ($14 + $15) * 1000 / tick }' "/proc/$broker/stat"; }
+
+rss_mib() { awk '/^VmRSS/ { print int($2 / 1024) }' "/proc/$broker/status"; }
+
+median() { sort -n "$work/$1" | awk '{ value[NR] = $1 } END { print value[int((NR + 1) / 2)] }'; }
+
+range() { sort -n "$work/$1" | awk 'NR == 1 { least = $1 } { most = $1 } END { print least " to " most }'; }
+
+tool() { java -cp "$class_path" "$@" >/dev/null; }
+
+# logged_at TEXT: prints the time at which the broker first logged this text.
+logged_at() { awk -v text="$1" '/^[0-9]+ / && index($0, text) { print $1; exit }' "$work/log"; }
+
+# start VARIANT: starts the broker, and waits until it serves. Sets "began".
+start() {
+    local option=() end=$((SECONDS + 120))
+    case $1 in
+        # The preset leaves out some attributes of all MBeans, which jmx_exporter would read all the same. So both sides serve them.
+        agent) option=("-javaagent:$agent=preset=kafka,port=$metrics_port,exclude-attributes=poll-idle-ratio-avg") ;;
+        exporter | cached) option=("-javaagent:$exporter=127.0.0.1:$metrics_port:$work/$1.yml") ;;
+    esac
+    : >"$work/log"
+    began=$(now_ms)
+    java "${jvm[@]}" "${option[@]}" "-Dlog4j2.configurationFile=$work/log4j2.properties" -cp "$class_path" \
+        kafka.Kafka "$work/server.properties" >>"$work/log" 2>&1 &
+    broker=$!
+    until grep -qF 'Kafka Server started' "$work/log"; do
+        if [[ $SECONDS -ge $end || ! -d /proc/$broker ]]; then tail -n 50 "$work/log" >&2 && exit 2; fi
+        sleep 0.2
+    done
+}
+
+stop() {
+    kill "$broker"
+    wait "$broker" || true
+    broker=
+}
+
+# scrape COUNT: scrapes over one connection and with gzip, as Prometheus does. Keeps the last answer.
+scrape() { curl --silent --show-error --fail --fail-early --compressed --output "$work/metrics" "http://127.0.0.1:$metrics_port/metrics?[1-$1]"; }
+
+# Writes to all partitions, so that the histograms of requests have samples.
+produce() {
+    seq 20000 | sed 's/$/\tvalue/' | tool org.apache.kafka.tools.ConsoleProducer --bootstrap-server $broker_address --topic orders \
+        --reader-property parse.key=true --request-timeout-ms 60000
+}
+
+configure() {
+    cat >"$work/server.properties" <<EOF
+node.id=1
+process.roles=broker,controller
+listeners=PLAINTEXT://$broker_address,CONTROLLER://$controller_address
+controller.listener.names=CONTROLLER
+controller.quorum.voters=1@$controller_address
+log.dirs=$work/data
+num.partitions=$partitions
+EOF
+    cat >"$work/log4j2.properties" <<EOF
+appender.out.type=Console
+appender.out.name=out
+appender.out.layout.type=PatternLayout
+appender.out.layout.pattern=%d{UNIX_MILLIS} %m%n
+rootLogger=INFO, out
+EOF
+    cp examples/benchmarks/jmx-exporter-kafka.yml "$work/exporter.yml"
+    sed 's/cache: false/cache: true/' "$work/exporter.yml" >"$work/cached.yml"
+    tool kafka.tools.StorageTool format --cluster-id b3V0cmlnZ2VyLWFnZW50cw --config "$work/server.properties"
+}
+
+measure_start() {
+    start "$1"
+    echo $(($(logged_at ' ') - began)) >>"$work/$1.first-line"
+    echo $(($(logged_at 'Kafka Server started') - began)) >>"$work/$1.started"
+    rss_mib >>"$work/$1.rss"
+    stop
+}
+
+measure_scrapes() {
+    local cpu time idle
+    start "$1"
+    produce
+    scrape "$warm_ups"
+    cpu=$(cpu_ms) time=$(now_ms)
+    scrape "$scrapes"
+    cpu=$(($(cpu_ms) - cpu)) time=$(($(now_ms) - time))
+    if grep -E '^(outrigger_scrape_errors_total.*|jmx_scrape_error) [1-9]' "$work/metrics" >&2; then exit 2; fi
+    sleep 2 # The JIT compiler finishes what the scrapes gave it.
+    idle=$(cpu_ms)
+    sleep $idle_seconds
+    idle=$((($(cpu_ms) - idle) / idle_seconds))
+    echo $(((cpu - idle * time / 1000) / scrapes)) >"$work/$1.cpu"
+    echo "  $1: $(grep -c '^kafka_' "$work/metrics") series of Kafka, CPU $(<"$work/$1.cpu") ms and time $((time / scrapes)) ms for each scrape," \
+        "idle CPU $idle ms/s, RSS $(rss_mib) MiB"
+    stop
+}
+
+# judge WHAT EXPRESSION GOAL: prints the value of an expression, and checks it.
+judge() { awk "BEGIN { printf \"%s: %.2f (expected: %s)\n\", \"$1\", $2, \"$3\"; exit !($2 $3) }" || code=1; }
+
+mvn -q -DskipTests -Phosts -pl netty-http/agent,examples/hosts/agent-kafka -am package
+class_path=$(<examples/hosts/agent-kafka/target/class-path.txt)
+agent=netty-http/agent/target/outrigger-agent.jar
+exporter=examples/hosts/agent-check/target/jmx_prometheus_javaagent.jar
+echo "$(grep -m 1 'model name' /proc/cpuinfo | sed 's/.*: //'), $(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg);" \
+    "$(java -version 2>&1 | sed -n 2p); ${jvm[*]}"
+
+configure
+start plain
+produce
+stop
+
+echo "$scrapes scrapes after $warm_ups"
+for variant in agent exporter cached; do measure_scrapes $variant; done
+
+echo "medians of $starts starts"
+for ((round = 0; round < starts; round++)); do
+    # Each start makes the metadata log longer, so each round begins with another variant.
+    for turn in "${!variants[@]}"; do measure_start "${variants[(round + turn) % ${#variants[@]}]}"; done
+done
+for variant in "${variants[@]}"; do
+    echo "  $variant: first line of the log after $(median "$variant.first-line") ms," \
+        "started after $(median "$variant.started") ms ($(range "$variant.started")), RSS $(median "$variant.rss") MiB ($(range "$variant.rss"))"
+done
+
+judge "CPU for a scrape, against jmx_exporter without its cache" "$(<"$work/agent.cpu") / $(<"$work/exporter.cpu")" '<= 0.2'
+judge "CPU for a scrape, against jmx_exporter with its cache" "$(<"$work/agent.cpu") / $(<"$work/cached.cpu")" '< 1'
+judge "seconds added to the start" "($(median agent.started) - $(median plain.started)) / 1000" '<= 0.5'
+exit $code
