@@ -145,7 +145,7 @@ class AgentSettingsTest {
 
         try (OpsSidecar sidecar = sidecar(options, Map.of()).start()) {
             await().untilAsserted(() -> assertThat(get(sidecar, "/ready"))
-                    .contains("Wait until", "Connect")
+                    .contains("is normal", "Connect")
                     .doesNotContain("Repair"));
         }
     }
