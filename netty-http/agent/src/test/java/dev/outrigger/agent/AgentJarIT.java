@@ -83,6 +83,14 @@ class AgentJarIT {
                 "");
     }
 
+    private static String runTool(String name, String... arguments) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        int code = ToolProvider.findFirst(name).orElseThrow().run(writer, writer, arguments);
+        assertThat(code).as("%s", output).isZero();
+        return output.toString();
+    }
+
     private void step(String name) throws IOException {
         Files.createFile(directory.resolve(name));
     }
@@ -196,12 +204,17 @@ class AgentJarIT {
     }
 
     @Test
-    void theMainClassOfAModuleCounts() {
-        String option = "-javaagent:" + JAR + "=prot=1,main-class=sun.tools.jar.Main";
+    void theMainClassOfAModuleCounts() throws IOException {
+        Path source = Files.writeString(directory.resolve("Node.java"), "package a; class Node {}");
+        String classes = directory + "/classes";
+        String module = directory + "/node.jar";
+        runTool("javac", "-proc:none", "-d", classes, source.toString());
+        runTool("jar", "--create", "--file", module, "--main-class", "a.Node", "-C", classes, ".");
+        String option = "-javaagent:" + JAR + "=prot=1,main-class=a.Node";
 
-        assertThat(Running.toEnd(List.of(JAVA, option, "--add-modules=java.management", "-m", "jdk.jartool"), "")
-                        .output())
-                .contains("'prot'");
+        Running.Outcome outcome = Running.toEnd(List.of(JAVA, option, "-p", module, "-m", "node"), "");
+
+        assertThat(outcome.output()).contains("'prot'");
     }
 
     @Test
@@ -257,14 +270,9 @@ class AgentJarIT {
     void theAgentUsesOnlyExportedPackagesOfTheLibrary() throws IOException {
         String modules = Files.readString(ProjectFiles.file("core/src/main/java/module-info.java"))
                 + Files.readString(ProjectFiles.file("netty-http/src/main/java/module-info.java"));
-        StringWriter used = new StringWriter();
-        ToolProvider.findFirst("jdeps")
-                .orElseThrow()
-                .run(new PrintWriter(used), new PrintWriter(used), "target/classes");
+        String used = runTool("jdeps", "target/classes");
 
-        assertThat(Pattern.compile("-> (dev\\.outrigger\\S+)")
-                        .matcher(used.toString())
-                        .results())
+        assertThat(Pattern.compile("-> (dev\\.outrigger\\S+)").matcher(used).results())
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(modules).contains("exports " + name.group(1) + ";"));
     }
