@@ -56,7 +56,7 @@ class PublishedModelsTest {
 
     @Test
     void kubernetesKnowsEachField() throws IOException {
-assertThat(read("kubernetes.yaml")).hasSize(KINDS.size());
+        assertThat(read("kubernetes.yaml")).hasSize(KINDS.size());
     }
 
     @Test
@@ -67,15 +67,16 @@ assertThat(read("kubernetes.yaml")).hasSize(KINDS.size());
             Service service = (Service) objects.get(1);
 
             assertThat(members.getSpec().getPodManagementPolicy()).isEqualTo("Parallel");
-            assertThat(members.getSpec().getServiceName()).isEqualTo(service.getMetadata().getName());
+            assertThat(members.getSpec().getServiceName())
+                    .isEqualTo(service.getMetadata().getName());
             assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
         }
     }
 
     private List<HasMetadata> read(String file) throws IOException {
         List<HasMetadata> objects = new ArrayList<>();
-        try (MappingIterator<JsonNode> documents = yaml.readerFor(JsonNode.class)
-                .readValues(Path.of(file).toFile())) {
+        try (MappingIterator<JsonNode> documents =
+                yaml.readerFor(JsonNode.class).readValues(Path.of(file).toFile())) {
             while (documents.hasNext()) {
                 JsonNode document = documents.next();
                 HasMetadata object = yaml.treeToValue(
@@ -85,7 +86,7 @@ assertThat(read("kubernetes.yaml")).hasSize(KINDS.size());
                 objects.add(object);
             }
         }
-return objects;
+        return objects;
     }
 
     @Test
