@@ -30,6 +30,8 @@ final class CheckedNode implements AutoCloseable {
         node = new Node(Options.parse(
                 "--port=0",
                 "--ops-port=0",
+                // After this delay a leave removes the member, and the probes no longer say that it only drains.
+                "--drain-seconds=300",
                 "--data=" + directory.resolve("data"),
                 "--keystore-password-file=" + password,
                 "--token-file=" + tokens));
@@ -60,6 +62,11 @@ final class CheckedNode implements AutoCloseable {
 
     @Override
     public void close() {
-        node.close();
+        Thread.currentThread().interrupt(); // Ends the drain delay.
+        try {
+            node.close();
+        } finally {
+            Thread.interrupted();
+        }
     }
 }
