@@ -91,7 +91,7 @@ public record Options(
               --drain-seconds N     how long to serve requests after being told to stop: 30, 30s or PT30S (default: 0)
               --help                print this text
 
-            Variables such as OUTRIGGER_BACKUP_AT replace options of backups: see docs/reference/operator-settings.md.
+            Variables such as OUTRIGGER_BACKUP_AT replace options of backups: see docs/reference/settings.md.
             """;
 
     /** The defaults. */
