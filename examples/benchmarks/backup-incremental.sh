@@ -1,6 +1,8 @@
-# The incremental case of backup.sh, which reads this file: a series of backups beside whole backups and restic. incremental.md describes the method.
+# The incremental case of backup.sh, which reads this file: a series of backups beside full backups and restic. README.md describes the method.
 #
 #   PARTS=workloads WORKLOADS="log files pages kv-node" MEBIBYTES=1024 TURNS=4 PAIRS=2 ENCRYPT=no examples/benchmarks/backup.sh --incremental
+#
+# Exits with status 1 if a goal is missed, and with 2 if restored data differs. Also needs GNU time.
 #
 # shellcheck shell=bash disable=SC2154,SC2034 # backup.sh sets and reads the variables
 

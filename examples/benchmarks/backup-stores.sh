@@ -1,6 +1,8 @@
-# The parts "directory" and "bucket" of "backup.sh --incremental", which reads this file. incremental.md describes the method.
+# The parts "directory" and "bucket" of "backup.sh --incremental", which reads this file. README.md describes the method.
 #
 #   PARTS="directory bucket" MEBIBYTES=1024 ROUNDS=3 WARM_UPS=1 SHARDS="1 4" DATA=log DELAY_MS=20 examples/benchmarks/backup.sh --incremental
+#
+# The bucket uses the ports 18086 to 18094 of loopback. The nodes exit normally, so a profiler in JAVA_OPTIONS can write its file.
 #
 # shellcheck shell=bash disable=SC2154,SC2034 # backup.sh sets and reads the variables
 

@@ -4,7 +4,7 @@
 #
 #   examples/benchmarks/backup.sh                1 GiB in 64 files as 1, 4 and 64 shards, plain and encrypted, and 20,000 small files
 #   examples/benchmarks/backup.sh --encrypted    only the encrypted case, beside "tar | zstd | age" and restic
-#   examples/benchmarks/backup.sh --incremental  series in a directory and in a bucket, beside whole backups and restic: see incremental.md
+#   examples/benchmarks/backup.sh --incremental  series in a directory and in a bucket, beside full backups and restic: see README.md
 #   examples/benchmarks/backup.sh --small        only the 20,000 small files
 #   examples/benchmarks/backup.sh --huge         10 GiB of generated data, without tar
 #   examples/benchmarks/backup.sh --probes       /health/quick every 5 ms, with and without backups

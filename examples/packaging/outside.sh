@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What check.sh and release.sh share: they build log-store outside this project, with a local repository of its own, and run it.
+# What the scripts in this directory share: they build a node outside this project, with a local repository of its own, and run it.
 
 work=$(mktemp -d)
 repository=$work/repository
@@ -40,7 +40,10 @@ write_project() {
     for file in examples/log-store/src/main/java/dev/outrigger/example/log/Log*.java; do
         sed 's/^package .*/package com.example.node;/' "$file" >"$sources/com/example/node/${file##*/}"
     done
-    { echo 'package com.example.node;' && snippet README.md java; } >"$sources/com/example/node/MyNode.java"
+    # A host can use simpleclient without naming it in its POM or its module.
+    echo 'package com.example.node; class Registry {
+        Object source = dev.outrigger.metrics.SimpleclientSource.of(io.prometheus.client.CollectorRegistry.defaultRegistry);
+    }' >"$sources/com/example/node/Registry.java"
     echo 'module com.example.node { requires dev.outrigger.netty; requires dev.outrigger.backup; }' >"$sources/module-info.java"
     sed '/the dependencies of the manual/r /dev/stdin' examples/packaging/pom.xml >"$project/pom.xml"
 }

@@ -22,20 +22,11 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the program like its reader does, and compares its text with the README. */
+/** Runs the program like its reader does. */
 class LogStoreTest {
-
-    private static final Path SOURCES = Path.of("src/main/java/dev/outrigger/example/log");
 
     @TempDir
     Path data;
-
-    @Test
-    void theReadmeShowsAllThatTheStoreNeeds() throws IOException {
-        String source = Files.readString(SOURCES.resolve("LogStoreSidecar.java"));
-        String code = source.substring(source.indexOf("import"));
-        assertThat(Files.readString(Path.of("../../README.md"))).contains("```java\n" + code + "```\n");
-    }
 
     @Test
     void aLostLogIsRestored() throws Exception {
