@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * <p>A command is a line of a code block that begins with {@code $}, with the lines that a backslash continues. It must succeed, and print
  * what the page {@linkplain ShownOutput shows} below it. A command that defines variables or a function stays in effect for later ones. If it
  * assigns an id that the page has shown in an output, the variable gets the id of the real output, as if the reader had copied it.
+ * Blocks that name a language other than {@code console} are skipped.
  */
 public final class PageCommands {
 
@@ -52,7 +53,7 @@ public final class PageCommands {
         for (String line : Files.readString(ProjectFiles.file(page)).split("(?<!\\\\)\n", -1)) {
             if (line.startsWith("```")) {
                 inBlock = !inBlock;
-                isSource = line.matches("```(json|java)");
+                isSource = !line.matches("```(console)?");
             } else if (inBlock) {
                 if (!isSource) {
                     add(line, sections.computeIfAbsent(heading, first -> new ArrayList<>()));

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,32 +32,9 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** The files for Kubernetes and Envoy have only fields that the published models know. */
 class PublishedModelsTest {
 
-    private static final Map<String, Class<? extends HasMetadata>> KINDS = Map.of(
-            "StatefulSet", StatefulSet.class,
-            "Service", Service.class,
-            "PodDisruptionBudget", PodDisruptionBudget.class,
-            "NetworkPolicy", NetworkPolicy.class,
-            "ServiceMonitor", ServiceMonitor.class);
-
-    private final YAMLMapper yaml = YAMLMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .annotationIntrospector(new StrictIntrospector())
-            .build();
-
-    /** Ignores the maps in which the model keeps unknown fields, so that these are errors. */
-    private static final class StrictIntrospector extends JacksonAnnotationIntrospector {
-
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public Boolean hasAnySetter(MapperConfig<?> config, Annotated annotated) {
-            return false;
-        }
-    }
-
     @Test
     void kubernetesKnowsEachField() throws IOException {
-        assertThat(read("kubernetes.yaml")).hasSize(KINDS.size());
+        assertThat(read("kubernetes.yaml")).hasSize(Manifests.KINDS.size());
     }
 
     @Test
@@ -73,25 +51,20 @@ class PublishedModelsTest {
         }
     }
 
-    private List<HasMetadata> read(String file) throws IOException {
-        List<HasMetadata> objects = new ArrayList<>();
-        try (MappingIterator<JsonNode> documents =
-                yaml.readerFor(JsonNode.class).readValues(Path.of(file).toFile())) {
-            while (documents.hasNext()) {
-                JsonNode document = documents.next();
-                HasMetadata object = yaml.treeToValue(
-                        document, KINDS.get(document.get("kind").asString()));
-                assertThat(object.getApiVersion())
-                        .isEqualTo(document.get("apiVersion").asString());
-                objects.add(object);
-            }
-        }
-        return objects;
+    @Test
+    void kubernetesKnowsEachFieldOfTheTutorial() throws IOException {
+        assertThat(Manifests.parse(Tutorial.files(KubernetesTutorialTest.PAGE).get("my-node.yaml")))
+                .map(HasMetadata::getKind)
+                .containsExactly("StatefulSet", "Service", "ServiceMonitor");
+    }
+
+    private static List<HasMetadata> read(String file) throws IOException {
+        return Manifests.parse(Files.readString(Path.of(file)));
     }
 
     @Test
     void anUnknownFieldWouldBeAnError() {
-        assertThatThrownBy(() -> yaml.readValue("spec: {replica: 1}", StatefulSet.class))
+        assertThatThrownBy(() -> Manifests.YAML.readValue("spec: {replica: 1}", StatefulSet.class))
                 .hasMessageContaining("replica");
     }
 
@@ -115,7 +88,7 @@ class PublishedModelsTest {
 
         JsonFormat.parser()
                 .usingTypeRegistry(types)
-                .merge(yaml.readTree(Path.of("envoy.yaml").toFile()).toString(), bootstrap);
+                .merge(Manifests.YAML.readTree(Path.of("envoy.yaml").toFile()).toString(), bootstrap);
         return bootstrap.getStaticResources();
     }
 }

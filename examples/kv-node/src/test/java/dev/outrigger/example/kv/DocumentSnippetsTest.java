@@ -24,11 +24,9 @@ class DocumentSnippetsTest {
 
     private static final Path ROOT = ProjectFiles.file("");
 
-    /** This example needs the store of log-store, whose test compares it with its source. */
-    private static final String LOG_STORE = "record LogStoreSidecar";
-
-    /** This page needs Micrometer, so {@code examples/hosts/registries} compiles it. */
-    private static final String METRICS = "docs/guides/metrics.md";
+    /** These pages need Micrometer, so {@code examples/hosts/registries} and {@code examples/deploy} compile them. */
+    private static final List<String> WITH_MICROMETER =
+            List.of("docs/guides/metrics.md", "docs/tutorials/kubernetes.md", "README.md");
 
     @ParameterizedTest
     @MethodSource("pagesWithSourceFiles")
@@ -58,7 +56,7 @@ class DocumentSnippetsTest {
     static List<String> pagesWithSourceFiles() throws IOException {
         List<String> pages = new ArrayList<>();
         for (String page : pages()) {
-            if (!page.equals(METRICS) && !sourceFiles(page).isEmpty()) {
+            if (!WITH_MICROMETER.contains(page) && !sourceFiles(page).isEmpty()) {
                 pages.add(page);
             }
         }
@@ -67,7 +65,7 @@ class DocumentSnippetsTest {
 
     private static List<String> sourceFiles(String page) throws IOException {
         return PageExample.blocks(page).stream()
-                .filter(block -> PageExample.isSourceFile(block) && !block.contains(LOG_STORE))
+                .filter(PageExample::isSourceFile)
                 .toList();
     }
 

@@ -59,7 +59,12 @@ class ManualTest {
             strings = {
                 "http.md",
                 "http.md#load-balancers-kubernetes-and-prometheus",
+                "operations/disaster-recovery.md",
+                "reference/backup-tool.md",
+                "reference/settings.md",
                 "troubleshooting.md#datanodedown",
+                "troubleshooting.md#datanodemissing",
+                "troubleshooting.md#metricslost",
                 "troubleshooting.md#datanodenotready",
                 "troubleshooting.md#shardsunavailable",
                 "troubleshooting.md#redundancylost",

@@ -39,6 +39,15 @@ class VersionTest {
     }
 
     @Test
+    void documentsShowTheVersionOfJaggedThatTheBuildTests() throws IOException {
+        String pom = Files.readString(ROOT.resolve("pom.xml"));
+        Pattern jagged = Pattern.compile("jagged-x25519(?:</artifactId>\\s*<version>|:)" + NUMBER);
+        assertThat(ManualTest.pages().flatMap(page -> jagged.matcher(ManualTest.read(page)).results()).map(found -> found.group(1)))
+                .isNotEmpty()
+                .allMatch(version -> pom.contains("<jagged.version>" + version + "<"));
+    }
+
+    @Test
     void noPomHasTheNumber() throws IOException {
         assertThat(versionsIn("pom\\.xml"))
                 .as("numbers in place of ${revision}")
