@@ -111,7 +111,7 @@ class ReferenceTest {
                 code,
                 pool -> "outrigger-" + pool.group(1) + "-N"));
 
-        assertThat(find("^\\| `(outrigger-[\\w-]+)` \\|", page("design/threads-and-failures.md"), row -> row.group(1)))
+        assertThat(find("^\\| `(outrigger-[\\w-]+)` \\|", page("design/architecture.md"), row -> row.group(1)))
                 .containsExactlyInAnyOrderElementsOf(threads);
     }
 
