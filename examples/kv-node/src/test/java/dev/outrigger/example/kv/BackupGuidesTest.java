@@ -75,8 +75,7 @@ class BackupGuidesTest {
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
-        for (String guide : List.of(
-                "directories", "backup-source", "restore-target", "schedule", "cluster-backups", "encryption")) {
+        for (String guide : List.of("directories", "backup-source", "schedule", "encryption")) {
             GUIDES.put(guide, PageExample.compile("docs/guides/" + guide + ".md", classes.resolve(guide)));
         }
     }
@@ -145,7 +144,8 @@ class BackupGuidesTest {
     void theRecipesAreThoseThatTheRealEnginesAreTestedWith() throws IOException {
         String tested = Files.readString(
                 ProjectFiles.file("examples/hosts/engines/src/test/java/dev/outrigger/example/hosts/Recipes.java"));
-        assertThat(PageExample.blocks("docs/guides/engines.md"))
+        assertThat(PageExample.blocks("docs/guides/directories.md"))
+                .filteredOn(block -> !PageExample.isSourceFile(block))
                 .hasSize(5)
                 .allSatisfy(recipe -> assertThat(tested).contains(recipe.indent(4)));
     }
@@ -322,7 +322,7 @@ class BackupGuidesTest {
         try (Started sidecar = start(signed(notes, "old"))) {
             backUp(sidecar.client(), "deleted", rule);
             backUp(sidecar.client(), "old", rule);
-            assertThat(afterCollection(sidecar.client())).containsOnlyKeys("old");
+            assertThat(afterCleanup(sidecar.client())).containsOnlyKeys("old");
         }
         try (Started sidecar = start(signed(notes, "new"))) {
             AdminClient client = sidecar.client();
@@ -331,7 +331,7 @@ class BackupGuidesTest {
             assertThat(refused.body()).contains("the manifest's signature is wrong");
             backUp(client, "a", rule);
             backUp(client, "b", rule);
-            assertThat(afterCollection(client))
+            assertThat(afterCleanup(client))
                     .isEqualTo(Map.of("deleted", "corrupt", "old", "corrupt", "a", "completed", "b", "completed"));
         }
         try (Started sidecar = start(notes.builder(location))) {
@@ -341,7 +341,7 @@ class BackupGuidesTest {
             AdminClient client = sidecar.client();
             backUp(client, "c", rule);
             backUp(client, "d", rule);
-            assertThat(afterCollection(client)).containsOnlyKeys("deleted", "old", "a", "b", "d");
+            assertThat(afterCleanup(client)).containsOnlyKeys("deleted", "old", "a", "b", "d");
             for (String id : List.of("deleted", "old")) {
                 client.complete("DELETE", "/api/v1/backups/" + id + "?last=true&location=" + location, "");
             }
@@ -369,8 +369,9 @@ class BackupGuidesTest {
             Files.writeString(rows, "Bob");
             restore(sidecar.client(), "monday");
         }
-        guide.set("AT", directory.resolve("backups"));
-        guide.follow("Recover a shard with standard tools");
+        PageCommands recovery = PageCommands.of("docs/reference/backup-tool.md", keys);
+        recovery.set("AT", directory.resolve("backups"));
+        recovery.follow("A full backup");
 
         assertThat(rows).hasContent("Ada");
         assertThat(keys.resolve("shard-0/rows")).hasContent("Ada");
@@ -384,7 +385,7 @@ class BackupGuidesTest {
                 .policy(BackupPolicy.at(location).keepLast(1));
     }
 
-    private Map<String, String> afterCollection(AdminClient client) {
+    private Map<String, String> afterCleanup(AdminClient client) {
         client.complete("POST", "/api/v1/gc", "{\"location\":\"" + location + "\"}");
         return client.backups(location);
     }
@@ -398,7 +399,7 @@ class BackupGuidesTest {
         Supplier<SecretValue> token = () -> SecretValue.of(AdminClient.TOKEN);
         BackupsBuilder alone = notes.builder(location);
         Started sidecar = start(call(
-                "cluster-backups", BackupsBuilder.class, "ClusterMember.inCluster", alone, placement, token, plans));
+                "backup-source", BackupsBuilder.class, "ClusterMember.inCluster", alone, placement, token, plans));
         members.put(
                 placement.self(),
                 URI.create("http://127.0.0.1:" + sidecar.client().port()));
@@ -451,7 +452,7 @@ class BackupGuidesTest {
 
         static Notes open(Path data) throws Exception {
             BackupSource store = call("backup-source", BackupSource.class, "NoteStore.open", data);
-            return new Notes(data, store, call("restore-target", RestoreTarget.class, "NoteTarget.open", data, store));
+            return new Notes(data, store, call("backup-source", RestoreTarget.class, "NoteTarget.open", data, store));
         }
 
         String name() {

@@ -26,19 +26,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the example and the commands of the guide about incremental backups as they are printed. */
+/** Runs the example of the guide to incremental backups, and the commands that recover them, as they are printed. */
 @Tag("documents")
 class IncrementalGuideTest {
 
     private static final String GUIDE = "docs/guides/incremental.md";
-    private static final String RECOVER = "Recover a shard with standard tools";
+    private static final String RECOVER = "An incremental backup";
 
     @TempDir
     Path directory;
 
     private Path table;
     private Path backups;
-    private PageCommands guide;
+    private PageCommands recovery;
 
     @BeforeEach
     void createTable() throws IOException {
@@ -49,19 +49,19 @@ class IncrementalGuideTest {
         new Random(1).nextBytes(log);
         Files.write(table.resolve("log"), log);
         Files.writeString(table.resolve("rows"), "Ada");
-        guide = PageCommands.of(GUIDE, directory);
-        guide.set("AT", backups);
+        recovery = PageCommands.of("docs/reference/backup-tool.md", directory);
+        recovery.set("AT", backups);
     }
 
     @Test
     void theCommandsRecoverAShardWhoseFirstBackupIsDeleted() throws Exception {
         backUpTwice(builder());
 
-        guide.follow(RECOVER);
-        guide.follow("Without encryption");
+        recovery.follow(RECOVER);
+        recovery.follow("Without encryption");
 
         assertRecovered();
-        assertThat(guide.remaining()).containsExactly("With encryption");
+        assertThat(recovery.remaining()).containsExactly("list", "verify", "A full backup", "With encryption");
     }
 
     @Test
@@ -72,8 +72,8 @@ class IncrementalGuideTest {
                 .signingKey(Files.readAllBytes(directory.resolve("signing.key")))
                 .encryptTo(Files.readString(directory.resolve("recipients.txt"))));
 
-        guide.follow(RECOVER);
-        guide.follow("With encryption");
+        recovery.follow(RECOVER);
+        recovery.follow("With encryption");
 
         assertRecovered();
     }
@@ -84,7 +84,7 @@ class IncrementalGuideTest {
         String piece = pieces().get(1);
         Files.delete(backups.resolve(piece));
 
-        assertThatThrownBy(() -> guide.follow(RECOVER)).hasMessageContaining(piece + ": FAILED");
+        assertThatThrownBy(() -> recovery.follow(RECOVER)).hasMessageContaining(piece + ": FAILED");
     }
 
     private BackupsBuilder builder() throws IOException {
