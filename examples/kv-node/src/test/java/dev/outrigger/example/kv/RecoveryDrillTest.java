@@ -62,7 +62,7 @@ class RecoveryDrillTest {
 
             try (NodeProcess another = start(drill, "another")) {
                 await().untilAsserted(() -> assertThat(overview(another)).contains("If this node replaces"));
-                drill.guide().follow("A new node that replaces none");
+                drill.guide().follow("Dismiss the notice");
                 assertThat(overview(another)).doesNotContain("replaces");
             }
             assertThat(drill.guide().remaining()).containsExactly(RecoveryDrill.LOST_MEMBER);
