@@ -70,7 +70,7 @@
 
         <!-- Most tests wait more than they compute: two JVMs run the test classes of a module. -->
         <forkCount>2</forkCount>
-        <!-- The tags of the second and third level of tests: see CONTRIBUTING.md. -->
+        <!-- The tags of the second and third level of tests: see docs/design/development.md. -->
         <excludedGroups>integration | slow</excludedGroups>
         <!-- Most tests end before the optimizing JIT compiler pays for its core. -Dtest.jvm= gives them the JVM that hosts have. -->
         <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
@@ -870,7 +870,7 @@
             </build>
         </profile>
 
-        <!-- Adds what a public repository expects. CONTRIBUTING.md lists what it needs. -->
+        <!-- Adds what a public repository expects. docs/design/development.md lists what it needs. -->
         <profile>
             <id>release</id>
             <build>

@@ -1,4 +1,4 @@
-# Uploads the version of a tag to Maven Central. CONTRIBUTING.md lists the variables and secrets.
+# Uploads the version of a tag to Maven Central. docs/design/development.md lists the variables and secrets.
 name: Release
 
 on:

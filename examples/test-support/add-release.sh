@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes the build guard the commit that is checked out: adds its directory to the releases, and replaces the
-# released-api.jar of each module. CONTRIBUTING.md has the other steps of a release.
+# released-api.jar of each module. docs/design/development.md has the other steps of a release.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 export LC_ALL=C.UTF-8

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.ModuleDescriptor;
@@ -17,63 +18,42 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares the lists of types and packages in {@code docs} with the code. */
+/** Checks that no type becomes public by accident, and that each package says what it is for. */
 @Tag("documents")
 class DocumentationTest {
 
-    private static final Path ROOT = Path.of("../..");
-    private static final Pattern PACKAGE_HEADING = Pattern.compile("### `([\\w.]+)`");
-    private static final Pattern TYPE_ROW = Pattern.compile("\\| `(\\w+)` \\| .+ \\|");
-    private static final Pattern PACKAGE_ROW =
-            Pattern.compile("\\| .*?\\| \\**`(dev\\.outrigger\\.[\\w.]+)`\\** \\| .+ \\|");
+    private static final Path ROOT = ProjectFiles.file("");
 
     @Test
-    void theApiPageListsEachTypeThatAHostCanImport() throws IOException {
-        Set<String> listed = listedTypes();
+    void aHostCanImportExactlyTheListedTypes() throws IOException {
+        List<String> listed = Files.readAllLines(ROOT.resolve("config/public-types.txt")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
         Set<String> exported = exportedTypes();
         assertThat(difference(exported, listed))
-                .as(
-                        "public types without a line in docs/reference/api.md: add one, or make the type package-private or internal")
+                .as("public types that config/public-types.txt lacks: add them, or make them package-private")
                 .isEmpty();
         assertThat(difference(listed, exported))
-                .as("lines in docs/reference/api.md for types that a host cannot import: remove them")
+                .as("lines in config/public-types.txt for types that a host cannot import")
                 .isEmpty();
     }
 
     @Test
-    void thePageOfPackagesListsEachOne() throws IOException {
-        Set<String> listed = Files.readAllLines(ROOT.resolve("docs/design/packages.md")).stream()
-                .map(PACKAGE_ROW::matcher)
-                .filter(Matcher::matches)
-                .map(row -> row.group(1))
-                .collect(toCollection(TreeSet::new));
-        Set<String> packages = MainClasses.ALL.stream()
-                .map(JavaClass::getPackageName)
-                .filter(name -> !name.startsWith("dev.outrigger.example"))
-                .collect(toCollection(TreeSet::new));
-        assertThat(listed)
-                .as("the table of packages in docs/design/packages.md")
-                .isEqualTo(packages);
+    void eachPackageHasJavadoc() {
+        assertThat(ManualTest.files().stream()
+                        .filter(DocumentationTest::isPublishedSource)
+                        .map(file -> file.resolveSibling("package-info.java"))
+                        .distinct())
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(file).content().as("%s", file).contains("/**"));
     }
 
-    private static Set<String> listedTypes() throws IOException {
-        Set<String> types = new TreeSet<>();
-        String packageName = "";
-        for (String line : Files.readAllLines(ROOT.resolve("docs/reference/api.md"))) {
-            Matcher heading = PACKAGE_HEADING.matcher(line);
-            Matcher row = TYPE_ROW.matcher(line);
-            if (heading.matches()) {
-                packageName = heading.group(1);
-            } else if (row.matches()) {
-                types.add(packageName + "." + row.group(1));
-            }
-        }
-        return types;
+    private static boolean isPublishedSource(Path file) {
+        String path = ROOT.relativize(file).toString().replace('\\', '/');
+        return !path.startsWith("examples/") && path.contains("/src/main/java/dev/") && path.endsWith(".java");
     }
 
     private static Set<String> exportedTypes() throws IOException {
