@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds log-store as a user would: outside this project, from the dependency in the README. Then runs it as one jar and as a module, each time with
-# probes, a scrape, a backup and a restore. docs/reference/packaging.md says what this proves. Where Gradle is installed, it builds the node too.
+# probes, a scrape, a backup and a restore. docs/reference/packaging.md describes these setups. Where Gradle is installed, it builds the node too.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

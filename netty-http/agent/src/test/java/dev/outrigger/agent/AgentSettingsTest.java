@@ -15,7 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import javax.management.StandardMBean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +165,46 @@ class AgentSettingsTest {
                     .contains("java_lang_start_time", "name=\"mapped\"")
                     .doesNotContain("java_lang_uptime", "name=\"direct\"", "Threading");
         }
+    }
+
+    @Test
+    void theGuidesFileGivesChecksAndMetricsToAProductWithoutAPreset() throws Exception {
+        String guide = Files.readString(ProjectFiles.file("docs/guides/agent.md"));
+        Path file = Files.writeString(directory.resolve("agent.properties"), firstBlock(guide, "properties"));
+        MBeanServer mbeans = ManagementFactory.getPlatformMBeanServer();
+        ObjectName server = new ObjectName("com.example:type=Server");
+        ObjectName queue = new ObjectName("com.example:type=Queue,name=orders");
+        AtomicInteger length = new AtomicInteger(12);
+
+        try (OpsSidecar sidecar = sidecar("port=0,config=" + file, Map.of()).start()) {
+            await().until(() -> get(sidecar, "/readyz?verbose").contains("no MBean matches"));
+            assertThat(sidecar.isReady()).isFalse();
+
+            mbeans.registerMBean(new StandardMBean(() -> "RUNNING", ServerMBean.class), server);
+            mbeans.registerMBean(new StandardMBean(length::get, QueueMBean.class), queue);
+            await().until(() -> sidecar.isReady() && sidecar.status() == HealthStatus.HEALTHY);
+            assertThat(get(sidecar, "/metrics")).contains(firstBlock(guide, "text"));
+
+            length.set(1000);
+            await().until(() -> sidecar.status() == HealthStatus.DEGRADED);
+            assertThat(sidecar.isReady()).isTrue();
+        } finally {
+            for (ObjectName name : mbeans.queryNames(new ObjectName("com.example:*"), null)) {
+                mbeans.unregisterMBean(name);
+            }
+        }
+    }
+
+    private static String firstBlock(String page, String language) {
+        return page.split("```" + language + "\n", 2)[1].split("```", 2)[0];
+    }
+
+    public interface ServerMBean {
+        String getState();
+    }
+
+    public interface QueueMBean {
+        int getLength();
     }
 
     @Test

@@ -52,6 +52,7 @@ final class SidecarGuidesTest {
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final String TOKEN = "t0ken";
+    private static final String CERTIFICATES = "Use client certificates and several addresses";
     private static final Pattern COMMANDS = Pattern.compile("^```sh\\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
 
     private final List<OpsSidecar> sidecars = new ArrayList<>();
@@ -129,11 +130,11 @@ final class SidecarGuidesTest {
     @Test
     @Tag("slow")
     void eachListenerServesItsClients() throws Exception {
-        run(commands("security", 0) + commands("listeners", 0));
-        try (PageExample page = compile("listeners")) {
+        run(commands("security", 0) + commands("security", CERTIFICATES, 0));
+        try (PageExample page = compile("security")) {
             OpsSidecar node = start(page, "NodeWithCertificates.start", files, LOOPBACK, 0, 0);
             String probePort = ":" + ((InetSocketAddress) node.addresses().get(1)).getPort() + "/";
-            assertThat(run(commands("listeners", 1).replace(":8081/", probePort), node))
+            assertThat(run(commands("security", CERTIFICATES, 1).replace(":8081/", probePort), node))
                     .containsSubsequence("\"node_id\":\"node-1\"", "pong", "outrigger_ready");
             assertThat(run("curl http://127.0.0.1" + probePort + "metrics")).contains("\"status\":404");
             assertThat(run("curl --cacert certificate.pem https://127.0.0.1:8443/ping || echo refused", node))
@@ -143,7 +144,7 @@ final class SidecarGuidesTest {
             OpsSidecar named = start(builder()
                     .tls(tls.trustClients(files.resolve("authority.pem")))
                     .auth(page.call(Authenticator.class, "Callers.of", files.resolve("tokens"))));
-            assertThat(run(commands("listeners", 1).lines().findFirst().orElseThrow(), named))
+            assertThat(run(commands("security", CERTIFICATES, 1).lines().findFirst().orElseThrow(), named))
                     .contains("\"auth_enabled\":true", "\"may_write\":true");
         }
     }
@@ -152,7 +153,7 @@ final class SidecarGuidesTest {
     @Tag("documents")
     void aLostShardDegradesTheNodeAndALostReplicaForbidsARestart() throws Exception {
         IntPredicate works = id -> id != 2;
-        try (PageExample page = compile("shards")) {
+        try (PageExample page = compile("clusters")) {
             OpsSidecar single = start(page, "ShardedNode.start", 0, 3, works);
             await().until(() -> single.isReady() && single.status() == HealthStatus.DEGRADED);
             await().until(() -> get(single, "/health").contains("\"name\":\"orders-2\",\"status\":\"unavailable\""));
@@ -188,11 +189,11 @@ final class SidecarGuidesTest {
     @Test
     @Tag("slow")
     void theNodeReadsTheSecretThatAnOperatorHasStored() throws Exception {
-        run(commands("secrets", 0));
-        try (PageExample page = compile("secrets");
+        run(commands("security", "Keep secrets", 0));
+        try (PageExample page = compile("security");
                 Keystore secrets = page.call(Keystore.class, "NodeWithSecrets.open", files)) {
             OpsSidecar node = start(page, "NodeWithSecrets.start", files, 0, secrets);
-            assertThat(run(commands("secrets", 1), node))
+            assertThat(run(commands("security", "Keep secrets", 1), node))
                     .contains("{\"secrets\":[{\"key\":\"db.password\"")
                     .doesNotContain("correct horse");
             Object password = page.call(Optional.class, "NodeWithSecrets.databasePassword", secrets);
@@ -203,10 +204,10 @@ final class SidecarGuidesTest {
     @Test
     @Tag("documents")
     void theRoutesOfTheHostAnswerAndAreDescribed() throws Exception {
-        try (PageExample page = compile("routes")) {
+        try (PageExample page = compile("embed")) {
             OpsSidecar node = start(page, "QuotaRoutes.start", 0, new ConcurrentHashMap<String, Long>());
             assertThat(get(node, "/quotas/orders")).startsWith("404").contains("The table has no quota");
-            assertThat(run(commands("routes", 0), node)).isEqualTo("{\"bytes\":1000}\n");
+            assertThat(run(commands("embed", "Add routes", 0), node)).isEqualTo("{\"bytes\":1000}\n");
             assertThat(get(node, "/openapi.yaml")).contains("/quotas/{table}", "The quota is set.");
 
             Set<EventSink> clients = ConcurrentHashMap.newKeySet();
@@ -241,8 +242,14 @@ final class SidecarGuidesTest {
     }
 
     private static String commands(String guide, int block) throws IOException {
+        return commands(guide, "", block);
+    }
+
+    /** Returns a block of commands, counted from the first heading that starts with this text. */
+    private static String commands(String guide, String heading, int block) throws IOException {
         String text = Files.readString(ProjectFiles.file("docs/guides/" + guide + ".md"));
-        return COMMANDS.matcher(text).results().toList().get(block).group(1);
+        String section = text.substring(text.indexOf("# " + heading));
+        return COMMANDS.matcher(section).results().toList().get(block).group(1);
     }
 
     private String run(String commands, OpsSidecar node) {
