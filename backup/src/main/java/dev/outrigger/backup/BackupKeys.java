@@ -71,7 +71,7 @@ record BackupKeys(
         }
         if (recipients().encrypt() && privateKeys.isEmpty() && policies.stream().anyMatch(BackupKeys::rehearses)) {
             throw new IllegalArgumentException(
-                    "identity: none (expected: one, since a policy proves encrypted backups; or no such policy)"
+                    "identity: none (expected: one, since a policy schedules test restores of encrypted backups; or no such policy)"
                             + ". Set backup-identity-file, which is identityFile() in code");
         }
         recipients().keys().forEach(BackupKeys::requireUsable);
@@ -81,7 +81,7 @@ record BackupKeys(
             log(identities);
         }
         if (clearAllowed) {
-            LOG.info("backup-allow-clear is set, so forgotten recipients do not stop a backup in clear");
+            LOG.info("backup-allow-clear is set, so forgotten recipients do not stop an unencrypted backup");
         }
     }
 
@@ -106,11 +106,11 @@ record BackupKeys(
             LOG.info("Backups are encrypted to {}", recipients);
         } else if (identities.recipients().isEmpty()) {
             LOG.info(
-                    "Backups are encrypted to {}. This node has no private key, so it cannot restore or rehearse them",
+                    "Backups are encrypted to {}. This node has no private key, so it cannot restore or test them",
                     recipients);
         } else {
             LOG.warn(
-                    "Backups are encrypted to {}. This node has the private keys of {}, so it cannot restore or rehearse them",
+                    "Backups are encrypted to {}. This node has the private keys of {}, so it cannot restore or test them",
                     recipients,
                     String.join(", ", identities.recipients()));
         }

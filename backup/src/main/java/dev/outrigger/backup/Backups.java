@@ -88,13 +88,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * }
  * }</pre>
  *
- * <p>Adds routes below the prefix of the admin API, metrics, checks that are not critical, and the readiness gates {@code restoring} and
- * {@code backup-tables}. Jobs run while the sidecar runs. Unless the host starts them, the gate {@code backup-jobs} is closed until
- * they are accepted.
- * Jobs that were interrupted by the end of the last process continue first.
+ * <p>Adds routes below the prefix of the admin API, metrics, checks that are not critical, and the readiness gates
+ * {@code restoring} and {@code backup-tables}. Jobs run while the sidecar runs. The gate {@code backup-jobs} is closed
+ * until the node accepts jobs, unless the host {@linkplain BackupsBuilder#startedByHost() starts the jobs itself}. Jobs
+ * that were interrupted by the end of the last process continue first.
  *
- * <p>If the host has a check named {@code backup-latest} or {@code backup-locations}, or a route at {@code /replacement} below the prefix
- * of the admin API, it keeps them. The library's get another name or path, which a warning and {@code GET /api/v1/status} tell.
+ * <p>If the host has a check named {@code backup-latest} or {@code backup-locations}, or a route at
+ * {@code /replacement} below the prefix of the admin API, it keeps them. The library then renames its own check or
+ * moves its own route. A warning and {@code GET /api/v1/status} show the new name.
  *
  * <p>Safe for use by any thread. Can be installed in one sidecar.
  */
@@ -230,12 +231,15 @@ public final class Backups implements Extension, AutoCloseable {
     /**
      * Creates a builder from the required settings.
      *
-     * @param nodeId names the node in manifests and locks; must not change after a restart
+     * @param nodeId names the node in manifests and lock files. It must not change after a restart. Each node needs its
+     *     own id, because a node removes the lock files with its id unless one of its jobs still uses them
      * @param product the name of the host's product: {@code [a-z][a-z0-9_-]{0,47}}; backups of other products are not restored
      * @param version of the product
      * @param source the tables to back up
      * @param target where tables are restored
-     * @param state a directory for the records of jobs and restores, used by this library only; created if it does not exist
+     * @param state a directory for the records of jobs and restores, used by this library only; created if it does not
+     *     exist. Only one process may use it at a time. While it is not writable, no backup or restore starts, and the
+     *     check {@code backup-state} fails
      * @throws IllegalArgumentException if the node id or the name of the product is malformed
      */
     public static BackupsBuilder builder(
@@ -360,8 +364,9 @@ public final class Backups implements Extension, AutoCloseable {
      * copies stay. Afterwards the retention rules of the {@linkplain BackupsBuilder#policy policies} may delete them too. A later table of
      * the same name is not affected. If a job has left the table closed, the library stops trying to open it.
      *
-     * <p>Called after the table was dropped, by any thread; in a cluster on one member. Does not wait for the locations: it records a job for
-     * each, which continues after a restart. If that is not possible, the log has a warning and the copies stay.
+     * <p>Call this method from any thread after the table was dropped. In a cluster, call it on one member. Does not
+     * wait for the locations: it records a job for each, which continues after a restart. If that is not possible, the
+     * log has a warning and the copies stay.
      */
     public void tableDropped(TableName table) {
         closedTables.tableDropped(table);
@@ -371,11 +376,11 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     /**
-     * Enqueues a task of a {@linkplain BackupsBuilder#task type of the host}. After this returns, the task runs even if the process crashes
-     * before. {@code GET /jobs/{id}} shows it.
+     * Enqueues a task of a {@linkplain BackupsBuilder#task type of the host}. After this returns, the task runs even if
+     * the process crashes before the task has started. {@code GET /jobs/{id}} shows it.
      *
      * @throws IllegalArgumentException if the host has not added this type
-     * @throws IllegalStateException if the task cannot be stored, too many tasks are waiting, or this is closed
+     * @throws IllegalStateException if the task cannot be stored, too many tasks are waiting, or this object is closed
      */
     public TaskId enqueue(TaskRequest request) {
         if (!hostTaskTypes.contains(request.type())) {

@@ -156,8 +156,9 @@ public final class BackupsBuilder {
      * <p>Default: no such settings are read.
      *
      * <p>The settings of the policy and of keys apply at {@link #open()}, whatever the order of the calls. They change
-     * the {@link #policy} of the host, or make one. If the host has several, {@link #open()} throws an
-     * {@link IllegalArgumentException} for any setting of the policy other than {@code backup-paused}.
+     * the {@link #policy} of the host, or create a policy if there is none. If the host has several policies,
+     * {@link #open()} throws an {@link IllegalArgumentException} for any setting of the policy other than
+     * {@code backup-paused}.
      *
      * <p>Each other setting replaces what the host has set before this call, so call this method last to let the
      * operator win. A later {@link #s3(S3Settings)} keeps those of the operator's values that it does not set itself.
@@ -216,8 +217,8 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Takes the {@link #signingKey} from a file or pipe. Each byte counts, also a line end. Operators set it with
-     * {@code backup-signing-key-file}.
+     * Takes the {@link #signingKey} from a file or pipe. Every byte is part of the key, even a final line break.
+     * Operators set it with {@code backup-signing-key-file}.
      *
      * <p>Default: backups are not signed.
      *
@@ -304,13 +305,17 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Lets a node without {@linkplain #encryptTo recipients} back up in clear where encryption was in use. Use this to
-     * end encryption on purpose, and only until each location has a backup in clear. It has no effect on a node with
-     * recipients. Operators set it with {@code backup-allow-clear}.
+     * Lets a node without {@linkplain #encryptTo recipients} make unencrypted backups where encryption was in use. Use
+     * this to end encryption on purpose, and only until each location has an unencrypted backup. It has no effect on a
+     * node with recipients. Operators set it with {@code backup-allow-clear}.
      *
-     * <p>Default: such a node refuses a backup if another member has recipients, if the backup was begun with some, or
-     * if the newest backup of its {@link #writer(String) writer} at the location is encrypted. If the writer has none
-     * there, the node refuses if its replacement note names an encrypted backup, or if it has just restored one.
+     * <p>Default: a node without recipients refuses a backup if another member has recipients, if the backup was begun
+     * with recipients, or if the newest backup of its {@link #writer(String) writer} at the location is encrypted.
+     * Members that do not answer are ignored.
+     *
+     * <p>If the writer has no backup at the location, the node refuses by default in two more cases: its replacement
+     * notice names an encrypted backup, or it has just restored an encrypted backup. The second case ends with the next
+     * backup, or when the restore drops out of the job history.
      */
     public BackupsBuilder allowClear() {
         keySources.clearAllowed = true;
@@ -321,14 +326,17 @@ public final class BackupsBuilder {
      * Sets the source of the private keys that decrypt backups. The node asks it each time, so keys can come and go
      * without a restart. For keys in a file, use {@link #identityFile}.
      *
-     * <p>Default: the node has no private key, and can neither restore nor rehearse encrypted backups.
+     * <p>While the keys are unusable, the supplier is also called every 5 seconds. A supplier that calls another
+     * service needs its own cache and timeout.
+     *
+     * <p>Default: the node has no private key, and cannot restore encrypted backups, not even in a test restore.
      *
      * <p>{@link #open()} throws an {@link IllegalArgumentException} if a key is malformed, and an
      * {@link dev.outrigger.ops.UnsupportedLibraryException} if the library jagged is missing.
      *
-     * @param keyFile returns the text of one or more files of {@code age-keygen}. It is called by {@link #open()}, and
-     *     later by any thread for jobs and for lists of encrypted backups, which wait for it. If it throws, the node
-     *     has no key for now
+     * @param keyFile returns the text of one or more identity files, as {@code age-keygen} writes them. It is called by
+     *     {@link #open()}, and later by any thread for jobs and for lists of encrypted backups, which wait for it. If
+     *     it throws, the node has no key for now
      */
     public BackupsBuilder decryptWith(Supplier<SecretValue> keyFile) {
         keySources.identities = Optional.of(HostIdentities.suppliedBy(requireNonNull(keyFile, "keyFile")));
@@ -336,14 +344,16 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Decrypts backups with the private keys in a file of {@code age-keygen}, in place of an earlier source. The node
-     * reads the file for each use, so it can come and go without a restart, and cannot be a pipe. Keys of other types
-     * than X25519 are skipped with a warning. Operators set it with {@code backup-identity-file}.
+     * Decrypts backups with the private keys in an identity file, as {@code age-keygen} writes it. Replaces an earlier
+     * source of private keys. The node reads the file for each use, so it can come and go without a restart, and cannot
+     * be a pipe. Keys of other types than X25519 are skipped with a warning. Operators set it with
+     * {@code backup-identity-file}.
      *
-     * <p>Default: the node has no private key, and can neither restore nor rehearse encrypted backups.
+     * <p>Default: the node has no private key, and cannot restore encrypted backups, not even in a test restore.
      *
-     * <p>The file never stops the start. While it is there and unusable, the check {@code backup-keys} fails.
-     * {@link #open()} throws an {@link dev.outrigger.ops.UnsupportedLibraryException} if the library jagged is missing.
+     * <p>The node starts even if the file is missing or unusable. While the file exists but is unusable, the check
+     * {@code backup-keys} fails. {@link #open()} throws an {@link dev.outrigger.ops.UnsupportedLibraryException} if the
+     * library jagged is missing.
      */
     public BackupsBuilder identityFile(Path file) {
         keySources.identities = Optional.of(HostIdentities.inFile(new KeyFile("identity file", file)));
@@ -351,7 +361,7 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Accepts a store that has no conditional writes, as some object stores do not.
+     * Accepts a store that has no conditional writes. Some object stores lack them.
      *
      * <p>Default: such a store is refused.
      *
@@ -385,8 +395,8 @@ public final class BackupsBuilder {
 
     /**
      * Sets how many shards a job compresses or reads at the same time. Each needs a thread and about 10 MiB of memory,
-     * and one more shard may wait for the disk or the store. For an incremental backup, each also adds a thread that
-     * compresses pieces and four that send them. A table with one shard uses all of these.
+     * and one more shard may wait for the disk or the store. For an incremental backup, each parallel shard also adds a
+     * thread that compresses pieces and four that send them. A table with one shard uses all of these threads.
      *
      * <p>Default: the number of cores, but at most 4.
      *
@@ -450,14 +460,14 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Schedules the backups, verifications, rehearsals and deletions at one location. Each call adds the policy of
+     * Schedules the backups, verifications, test restores and deletions at one location. Each call adds the policy of
      * another location.
      *
      * <p>Default: nothing is scheduled, and backups stay until an operator deletes them.
      *
      * <p>{@link #open()} throws an {@link IllegalArgumentException} if the location is not at or below a {@link #root},
-     * or if the policy schedules backups at a location that is {@linkplain #onlyRead only read}. It does the same if
-     * the policy schedules rehearsals of encrypted backups and the node has no source of private keys.
+     * or if the policy schedules backups at a location that is {@linkplain #onlyRead only read}. It also throws if the
+     * policy schedules test restores of encrypted backups and the node has no source of private keys.
      *
      * @throws IllegalArgumentException if the location already has a policy, if the name of the retention rule is
      *     malformed, or if the policy has {@code keepFor} with neither a schedule nor {@code keepLast}
@@ -545,8 +555,8 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Sets how long a job waits in all for a location or a member that does not answer, or for a private key. Meanwhile
-     * the job holds no thread, and tries again at least every five minutes. After this time it fails.
+     * Sets how long a job waits in total for a location or a member that does not answer, or for a private key.
+     * Meanwhile the job holds no thread, and tries again at least every five minutes. After this time it fails.
      *
      * <p>Default: one day.
      *
@@ -612,7 +622,7 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Adds the policy that a rule of the earlier type describes.
+     * Adds the policy that a deprecated {@link KeepRule} describes.
      *
      * @throws IllegalArgumentException in the same cases as {@link #policy}
      * @deprecated use {@link #policy}
@@ -636,14 +646,14 @@ public final class BackupsBuilder {
 
     /**
      * Checks the settings, and opens the records of earlier jobs in the state directory. It leaves no thread running.
-     * Jobs begin to run when the sidecar starts in which the result is installed, or
+     * Jobs begin to run at the start of the sidecar in which the result is installed, or
      * {@linkplain #startedByHost() when the host says so}.
      *
      * @return the backups of this node, for {@code OpsSidecarBuilder.install}
      * @throws IllegalArgumentException if there is no root; a root is in a directory bucket of S3 Express One Zone; a
      *     {@link #policy} does not fit the roots or the keys; a member of a cluster has no shared plans or no writer;
-     *     the node id is the writer and is too long for that; a key is malformed, or the signing key is missing that
-     *     other keys need; or the host has declared a table that contains the state directory or a root
+     *     the node id is the writer and is too long for that; a key is malformed, or other keys need a signing key and
+     *     there is none; or the host has declared a table that contains the state directory or a root
      * @throws IOException if the state directory cannot be read or written, or another process uses it; or if a file
      *     with a signing key or with recipients cannot be read
      * @throws dev.outrigger.ops.UnsupportedLibraryException if a library is missing or too old, or the native library

@@ -70,7 +70,7 @@ class CatalogRoutesTest {
                 + "\",\"kv_node_version\":\"1.0\",\"status\":\"completed\",\"verified_at\":null,\"proven_at\":null,\"proven_by\":null,\"size_bytes\":"
                 + bytes + ",\"added_bytes\":" + bytes
                 + ",\"series\":null,\"writer\":\"node-1\",\"sequence\":" + sequence
-                + ",\"rule\":null,\"retention\":\"stays: no rule applies to it\",\"encrypted\":false,\"recipients\":[],\"key_missing\":false,\"locked_until\":null,\"restores\":[]}";
+                + ",\"rule\":null,\"retention\":\"stays: no retention rule applies to it\",\"encrypted\":false,\"recipients\":[],\"key_missing\":false,\"locked_until\":null,\"restores\":[]}";
     }
 
     @Test
@@ -112,7 +112,8 @@ class CatalogRoutesTest {
                 .isEqualTo(problem(404, "backup_id: 'b2' (expected: a backup that is there). GET /backups lists them"));
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION))
                 .startsWith("200 {\"manifest\":{\"format_version\":1,")
-                .endsWith(",\"verification\":null,\"retention\":\"stays: no rule applies to it\",\"restores\":[]}");
+                .endsWith(
+                        ",\"verification\":null,\"retention\":\"stays: no retention rule applies to it\",\"restores\":[]}");
 
         String response = node.post("/backups/b1/verify", LOCATION);
         String job = jobIdOf(response);
@@ -127,7 +128,7 @@ class CatalogRoutesTest {
                 .endsWith(
                         ",\"verification\":{\"verified_at\":\"2026-11-21T12:00:00.000Z\",\"node\":\"node-1\","
                                 + "\"backup_id\":\"b1\",\"token\":\"" + token
-                                + "\",\"status\":\"fine\",\"fine\":5,\"missing\":0,\"corrupt\":0,\"findings\":[]},\"retention\":\"stays: no rule applies to it\",\"restores\":[]}");
+                                + "\",\"status\":\"fine\",\"fine\":5,\"missing\":0,\"corrupt\":0,\"findings\":[]},\"retention\":\"stays: no retention rule applies to it\",\"restores\":[]}");
         assertThat(list("")).contains("\"status\":\"completed\",\"verified_at\":\"2026-11-21T12:00:00.000Z\"");
     }
 
@@ -146,7 +147,7 @@ class CatalogRoutesTest {
                                 + TEST_LOCATION
                                 + "\",\"status\":\"corrupt\",\"verified_at\":null,\"proven_at\":null,\"proven_by\":null,\"size_bytes\":null,"
                                 + "\"added_bytes\":null,\"series\":null,\"writer\":null,\"sequence\":null,\"rule\":null,\"retention\":"
-                                + "\"no rule deletes a backup while the manifest of b1 is unreadable\",\"encrypted\":null,\"recipients\":[],\"key_missing\":false,\"locked_until\":null,\"restores\":[]}],\"truncated\":false,\"next\":null}");
+                                + "\"no retention rule deletes a backup while the manifest of b1 is unreadable\",\"encrypted\":null,\"recipients\":[],\"key_missing\":false,\"locked_until\":null,\"restores\":[]}],\"truncated\":false,\"next\":null}");
     }
 
     @Test

@@ -31,7 +31,7 @@ class DroppedTableTest {
     private static final TableName ORDERS = new TableName("orders");
     private static final String AT_LOCATION = "?location=" + TEST_LOCATION;
     private static final String DECLARED = "200 {\"table\":\"orders\",\"writer\":\"node-1\",\"backups\":[\"full\"],"
-            + "\"retention\":\"rules may delete the copies of the table in these backups\"}";
+            + "\"retention\":\"retention rules may delete the copies of the table in these backups\"}";
 
     @TempDir
     Path directory;
@@ -103,8 +103,8 @@ class DroppedTableTest {
         assertThat(node.get("/backups" + AT_LOCATION)).contains(reason);
         declare("orders", "");
         assertThat(json(node.get("/backups/full" + AT_LOCATION)).string("retention"))
-                .isEqualTo("rule default may delete it");
-        assertThat(node.get("/backups" + AT_LOCATION)).contains("rule default may delete it");
+                .isEqualTo("retention rule default may delete it");
+        assertThat(node.get("/backups" + AT_LOCATION)).contains("retention rule default may delete it");
     }
 
     @Test

@@ -168,7 +168,7 @@ class EncryptedBackupsTest {
             }
             assertThat(node.post("/backups/b1/prove", LOCATION))
                     .startsWith("422 ")
-                    .contains("cannot restore or rehearse");
+                    .contains("cannot restore or test");
             assertThat(listed("b1").string("status")).isEqualTo("completed");
         }
         assertThat(files().keySet()).noneMatch(name -> name.contains("damaged") || name.contains("restore"));

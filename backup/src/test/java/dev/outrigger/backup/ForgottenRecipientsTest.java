@@ -67,11 +67,12 @@ class ForgottenRecipientsTest {
         restart(ForgottenRecipientsTest::forgetful);
 
         assertThat(node.backUp("b2"))
-                .isEqualTo(TestNode.problem(
-                        409,
-                        "recipients: none (expected: some, since " + NEWEST
-                                + "). Start this node with its backup-recipients-file, which is recipientsFile() or encryptTo() in code."
-                                + " To back up in clear, set backup-allow-clear, which is allowClear() in code"));
+                .isEqualTo(
+                        TestNode.problem(
+                                409,
+                                "recipients: none (expected: some, since " + NEWEST
+                                        + "). Start this node with its backup-recipients-file, which is recipientsFile() or encryptTo() in code."
+                                        + " To back up without encryption, set backup-allow-clear, which is allowClear() in code"));
         assertThat(node.stored("b2").names()).noneMatch(name -> name.contains("-b2") || name.startsWith("b2"));
     }
 

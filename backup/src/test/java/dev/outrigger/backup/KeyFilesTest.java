@@ -104,7 +104,7 @@ class KeyFilesTest {
         assertThat(node.get("/jobs/" + verification)).contains("nothing was decrypted", file.toString(), "line 3");
 
         Files.writeString(file, ONLINE.identity(), UTF_16LE);
-        assertUnusable(file.toString(), "UTF-16 without a mark");
+        assertUnusable(file.toString(), "UTF-16 without a byte order mark");
         Files.writeString(file, POST_QUANTUM);
         assertUnusable(file.toString(), "another type");
         Files.writeString(file, "");

@@ -118,12 +118,13 @@ class LargeListingTest {
 
         private static String retention(Case which) {
             return switch (which) {
-                case OWN_AND_SIGNED_WITH_RULE -> "stays: newer good backups of rule default: 0 (expected: >= 3)";
-                case OWN_WITHOUT_RULE -> "stays: this node has no rule default";
+                case OWN_AND_SIGNED_WITH_RULE ->
+                    "stays: newer good backups of retention rule default: 0 (expected: >= 3)";
+                case OWN_WITHOUT_RULE -> "stays: this node has no retention rule default";
                 case FOREIGN -> null;
                 case TOO_MANY ->
                     "unknown: this writer has too many backups or tables here for a list."
-                            + " POST /gc?dry_run=true tells what rule default deletes";
+                            + " POST /gc?dry_run=true tells what retention rule default deletes";
             };
         }
     }

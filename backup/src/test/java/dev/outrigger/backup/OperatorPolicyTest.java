@@ -118,7 +118,7 @@ class OperatorPolicyTest {
                     .map(ILoggingEvent::getFormattedMessage)
                     .contains(
                             "The policy of s3://bucket/backups backs up at 02:00 (UTC), makes incremental series of 4, verifies every 7d,"
-                                    + " rehearses a restore at 05:00 (UTC), and keeps these backups: the last 9, 7 daily, 3 monthly;"
+                                    + " runs a test restore at 05:00 (UTC), and keeps these backups: the last 9, 7 daily, 3 monthly;"
                                     + " the next backup is at 2026-11-22 02:00:00 UTC");
         }
     }

@@ -86,7 +86,7 @@ class RepeatedListingTest {
         assertThat(node.get("/backups?limit=2")).contains(id(20).value());
         assertThat(reads).isEmpty();
         assertThat(json(node.get("/backups/" + id(7) + AT)).string("retention"))
-                .isEqualTo("rule default may delete it");
+                .isEqualTo("retention rule default may delete it");
         assertThat(reads).containsExactly(name(7).value());
 
         reads.clear();
@@ -100,15 +100,15 @@ class RepeatedListingTest {
     void theListFollowsAnotherProcess() throws Exception {
         own.write(other, 1, COMPLETED);
         own.write(other, 2, COMPLETED);
-        assertThat(retention(1)).isEqualTo("rule default may delete it");
+        assertThat(retention(1)).isEqualTo("retention rule default may delete it");
 
         addResult(2, Outcome.DAMAGED);
         assertThat(listed()).containsExactly("2 damaged", "1 completed");
-        assertThat(retention(1)).startsWith("stays: newer good backups of rule default: 0");
+        assertThat(retention(1)).startsWith("stays: newer good backups of retention rule default: 0");
 
         other.replace(name(2), "{".getBytes(UTF_8));
         assertThat(listed()).containsExactly("1 completed", "2 corrupt");
-        assertThat(retention(1)).startsWith("no rule deletes a backup");
+        assertThat(retention(1)).startsWith("no retention rule deletes a backup");
 
         own.write(other, 2, DELETING);
         own.write(other, 3, COMPLETED);

@@ -87,7 +87,7 @@ class RestoreRehearsalTest {
         assertThat(node.tables.leftovers()).isEmpty();
         assertThat(log.events())
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .contains("Backup b1 could not be proven. The node and its tables are not affected: " + error);
+                .contains("The test restore of backup b1 failed. The node and its tables are not affected: " + error);
         return error;
     }
 
@@ -333,7 +333,7 @@ class RestoreRehearsalTest {
         String job = proveUntilStaged();
         String restore = jobIdOf(node.post("/restore", TestNode.backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
         assertThat(node.await(job, "failed").string("last_error"))
-                .isEqualTo("restores had priority for too long; prove the backup again after them");
+                .isEqualTo("restores had priority for too long; repeat the test restore after them");
         assertThat(metrics()).contains("outrigger_backup_prove_failures_total 1");
         busy.set(false);
         node.await(restore, "completed");

@@ -162,11 +162,11 @@ class RetentionHistoryTest {
                         .map(backup -> backup.string("backup_id") + ": "
                                 + backup.optionalString("retention").orElse("unknown")))
                 .containsExactlyInAnyOrder(
-                        "b1: rule default may delete it at an age of PT168H",
-                        "b2: stays: newer good backups of rule default: 0 (expected: >= 1)",
+                        "b1: retention rule default may delete it at an age of PT168H",
+                        "b2: stays: newer good backups of retention rule default: 0 (expected: >= 1)",
                         "other: unknown");
         assertThat(json(node.get("/backups/b1?location=" + location)).string("retention"))
-                .isEqualTo("rule default may delete it at an age of PT168H");
+                .isEqualTo("retention rule default may delete it at an age of PT168H");
         assertThat(json(node.get("/backups/other?location=" + location)).optionalString("retention"))
                 .isEmpty();
     }

@@ -109,7 +109,7 @@ class UpkeepCheckTest {
                         .object("result")
                         .optionalStrings("warnings")
                         .orElseThrow())
-                .anyMatch(warning -> warning.startsWith("no rule deletes"));
+                .anyMatch(warning -> warning.startsWith("no retention rule deletes"));
         assertFailsAlsoAfterARestart(
                 "retention deletes nothing at " + TEST_LOCATION, "backup unsigned", "accept unsigned");
 
@@ -210,7 +210,7 @@ class UpkeepCheckTest {
         assertThat(check()).isEmpty();
         operator.advance(DAY);
 
-        assertFailsAlsoAfterARestart("the scheduled rehearsal at", "private key");
+        assertFailsAlsoAfterARestart("the scheduled test restore at", "private key");
     }
 
     @Test

@@ -13,8 +13,9 @@ public final class TextFile {
     private TextFile() {}
 
     /**
-     * Returns the text of a file in UTF-8, or in UTF-16 with a byte order mark. The text has no mark, its lines are separated by {@code \n}, and
-     * the last line has no line break. Spaces and {@code #} stay. Any thread may call this.
+     * Returns the text of a file in UTF-8, or in UTF-16 with a byte order mark. The text has no byte order mark, its
+     * lines are separated by {@code \n}, and the last line has no line break. Spaces and {@code #} stay. Any thread may
+     * call this.
      *
      * @throws UnusableFileException if the file is missing, unreadable or in another encoding; the message contains nothing of the text
      */

@@ -10,7 +10,8 @@ import java.time.Duration;
  *
  * @param kind what a failure means
  * @param scope what the check depends on; a {@link CheckKind#LIVENESS} check must be {@link CheckScope#LOCAL}
- * @param critical whether a failure makes the node not live or not ready, by its kind, or only degraded
+ * @param critical true if a failure makes the node not live or not ready, depending on the kind; false if it only makes
+ *     the node degraded
  * @param timeout the longest time that a call may take
  * @param interval the time from the start of one call to the start of the next
  * @param fall how many failures in a row make the check fail
@@ -91,7 +92,7 @@ public record CheckOptions(
     }
 
     /**
-     * Sets the longest time that a call may take. A call that takes longer counts as failed, and is left to end unless
+     * Sets the longest time that a call may take. A call that takes longer counts as failed, and keeps running unless
      * {@link #interruptAtTimeout()} is set. Raise it for a check that waits for a disk or the network.
      *
      * <p>Default: 1 s.

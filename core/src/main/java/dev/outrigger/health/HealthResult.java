@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * characters, a value nested more than 8 levels deep is replaced by its text, and details beyond 1,000 values are
  * omitted.
  *
- * <p>A flaw in these parts never changes the status. A message, action or link that is {@code null} is left out. A detail that
- * throws when it is read is replaced by a text that names the exception.
+ * <p>An invalid message, detail, action or link never changes the status. A message, action or link that is
+ * {@code null} is left out. A detail that throws when it is read is replaced by a text that names the exception.
  *
  * @param message a message for operators, if any
  * @param details facts by name, in insertion order
@@ -86,8 +86,8 @@ public record HealthResult(
     }
 
     /**
-     * Returns a copy with a link to a page that says more, such as a runbook. A link that a browser would run is left out: {@code
-     * javascript:}, {@code vbscript:} and {@code data:}.
+     * Returns a copy with a link to a page that says more, such as a runbook. A link that a browser would execute as
+     * code is left out: {@code javascript:}, {@code vbscript:} and {@code data:}.
      */
     public HealthResult withLink(@Nullable URI newLink) {
         return new HealthResult(status, message, details, action, Optional.ofNullable(newLink));

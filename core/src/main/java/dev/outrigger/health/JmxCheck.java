@@ -19,8 +19,9 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
- * A check that reads MBeans. It fails while no MBean matches any of its patterns, also after the last one has gone. It can also compare one
- * attribute, and the message of a failure then has the value that it has seen. Immutable: each comparison returns a copy.
+ * A check that reads MBeans. It fails while no MBean matches any of its patterns, even if one matched earlier. It can
+ * also compare one attribute, and the message of a failure then contains the value of the attribute. Immutable: each
+ * comparison returns a copy.
  *
  * <pre>{@code
  * .check("broker", readiness(), JmxCheck.of("kafka.server:type=KafkaServer,name=BrokerState").is("Value", 3))
@@ -71,8 +72,8 @@ public final class JmxCheck implements HealthCheck {
     }
 
     /**
-     * Demands that an attribute has one of these values. Numbers are compared by their value, so {@code 3}, {@code 3.0} and {@code "3"} are the
-     * same. Texts must have the same case.
+     * Requires that an attribute has one of these values. Numbers are compared by their value, so {@code 3},
+     * {@code 3.0} and {@code "3"} are the same. Texts must have the same case.
      *
      * @throws IllegalArgumentException if the attribute is blank, or there is no value
      */
@@ -80,27 +81,27 @@ public final class JmxCheck implements HealthCheck {
         return with(AttributeComparison.oneOf(attribute, List.of(values), true));
     }
 
-    /** Demands that an attribute has none of these values, which are compared as for {@link #is}. */
+    /** Requires that an attribute has none of these values, which are compared as for {@link #is}. */
     public JmxCheck isNot(String attribute, Object... values) {
         return with(AttributeComparison.oneOf(attribute, List.of(values), false));
     }
 
-    /** Demands that an attribute is this finite number or a higher one. */
+    /** Requires that an attribute is this finite number or a higher one. */
     public JmxCheck atLeast(String attribute, Number limit) {
         return with(AttributeComparison.withLimit(attribute, ">=", limit, order -> order >= 0));
     }
 
-    /** Demands that an attribute is this finite number or a lower one. */
+    /** Requires that an attribute is this finite number or a lower one. */
     public JmxCheck atMost(String attribute, Number limit) {
         return with(AttributeComparison.withLimit(attribute, "<=", limit, order -> order <= 0));
     }
 
-    /** Demands that an attribute is higher than this finite number. */
+    /** Requires that an attribute is higher than this finite number. */
     public JmxCheck above(String attribute, Number limit) {
         return with(AttributeComparison.withLimit(attribute, ">", limit, order -> order > 0));
     }
 
-    /** Demands that an attribute is lower than this finite number. */
+    /** Requires that an attribute is lower than this finite number. */
     public JmxCheck below(String attribute, Number limit) {
         return with(AttributeComparison.withLimit(attribute, "<", limit, order -> order < 0));
     }

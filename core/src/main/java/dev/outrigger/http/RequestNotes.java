@@ -62,8 +62,8 @@ public final class RequestNotes {
     }
 
     /**
-     * Notes that clients repeat this request all the time, and that it gets its answer. The access log then has the level DEBUG, as for a
-     * probe, also if the answer is a 503 that says no.
+     * Marks this request as routine polling that was answered normally. The access log then records it at the level
+     * DEBUG, like a probe, even if the answer is a 503.
      */
     public RequestNotes periodic() {
         this.periodic = true;

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *         .named("Member")
  * </pre>
  *
- * <p>A document contains a schema with a name once, and references to it where it is used.
+ * <p>The OpenAPI document defines a named schema once, and refers to it wherever it is used.
  */
 public final class JsonSchema {
 
@@ -152,7 +152,8 @@ public final class JsonSchema {
     }
 
     /**
-     * Sets the name of the schema.
+     * Sets the name of the schema. If the library has a schema with the same name, {@code /openapi.yaml} puts
+     * {@code Outrigger} before the name of the library's schema.
      *
      * @throws IllegalArgumentException if the name is empty, or has other characters than letters, digits, {@code .}, {@code _} and {@code -}
      */

@@ -12,36 +12,40 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
- * The numbers that the host's MBeans have: every numeric and boolean attribute of those whose names match a pattern.
+ * Serves the host's MBeans as metrics: every numeric and boolean attribute of the MBeans whose names match a pattern.
  *
  * <pre>{@code
  * .metrics(JmxSource.of("kafka.server:*", "java.lang:type=GarbageCollector,*"))
  * }</pre>
  *
- * <p>Names follow one scheme, which has no settings: Prometheus renames what should be called otherwise.
+ * <p>Metric names follow a fixed scheme. To change a name, use relabeling in Prometheus.
  *
  * <ul>
  *   <li>The name is the domain and the attribute in snake case: {@code kafka.server} and {@code OneMinuteRate} give
  *       {@code kafka_server_one_minute_rate}. JMX does not say what is a counter, so the type is unknown.
- *   <li>The key properties are the labels, sorted by name: {@code {name="BytesInPerSec",type="BrokerTopicMetrics"}}. What a name may not have
- *       becomes an underscore.
+ *   <li>The key properties are the labels, sorted by name: {@code {name="BytesInPerSec",type="BrokerTopicMetrics"}}. A
+ *       character that is not allowed in a name becomes an underscore.
  *   <li>Each number in composite data adds the names of its keys: {@code java_lang_heap_memory_usage_used}.
  *   <li>Each row of tabular data adds its index as labels, and each column its name. If all columns are the index, those with numbers are values.
  *   <li>A map is a table with the index {@code key} and the column {@code value}. An array or a collection adds the label {@code index}.
- *   <li>Each level has its own labels: a map in a map gives {@code key} and {@code key_2}. An index that is called like a key property gets
- *       the prefix {@code row_}. The second of two attributes or key properties whose names become the same gets the suffix {@code _2}.
+ *   <li>Each level has its own labels: a map in a map gives {@code key} and {@code key_2}. An index with the same name
+ *       as a key property gets the prefix {@code row_}. The second of two attributes or key properties whose names
+ *       become the same gets the suffix {@code _2}.
  *   <li>Any {@link Number} counts, also in an {@code Optional}; {@code true} is 1 and {@code false} is 0. Text, dates, {@code byte[]}, other
  *       objects, {@code null} and NaN are not numbers. The ids of the JVM's threads and the lists of its flight recorder are not read.
  * </ul>
  *
- * <p>Every other number is served, or its loss is logged and counted as an error: that of a getter or a value that throws, the second of two with
- * the same name and labels, all of an MBean whose name becomes that of another, and what an attribute has beyond 32 levels or 100,000 rows,
- * elements and items. A getter that throws {@link UnsupportedOperationException} has no number, and is no error.
+ * <p>A number that cannot be served is logged and counted as an error. This happens if its getter or value throws, if
+ * an earlier number has the same name and labels, or if two MBean names become equal after the conversion. It also
+ * happens beyond 32 levels, or beyond 100,000 rows, elements and items in one attribute. A getter that throws
+ * {@link UnsupportedOperationException} has no number, and is no error.
  *
- * <p>Each MBean is asked once for all its attributes. One that throws, or does not answer within the timeout of the scrape, loses only its own
- * numbers and is counted; it is not asked again before it has answered. While eight MBeans of one domain, type and class hang, no others of
- * these are asked. Attributes that an MBean gains later appear after four scrapes at the latest, and so does a new MBean if one that
- * is not read was removed since the scrape before.
+ * <p>Each MBean is asked once for all its attributes. If an MBean throws, or does not answer within the timeout of the
+ * scrape, only its own metrics are missing, and the error is counted. The MBean is not asked again until it has
+ * answered. While eight MBeans with the same domain, type and class hang, the other MBeans of that group are skipped.
+ *
+ * <p>A new attribute of an MBean appears within four scrapes. A new MBean can take equally long if another MBean, which
+ * this source does not read, was removed since the previous scrape.
  */
 public final class JmxSource implements MetricsSource {
 
@@ -60,8 +64,9 @@ public final class JmxSource implements MetricsSource {
     }
 
     /**
-     * Returns a source over the MBeans of the platform's server. Pass it all patterns of a domain: if two sources have a metric of the same
-     * name, that of the second is left out. If the host has not created that server, the first scrape does.
+     * Returns a source over the MBeans of the platform's server. Pass it all patterns of a domain: if two sources have
+     * a metric of the same name, the metric of the second source is left out. If the host has not created the
+     * platform's server, the first scrape does.
      *
      * @param patterns object names in which {@code *} and {@code ?} stand for any text and any character, as
      *     {@link ObjectName} defines it: {@code java.lang:type=Memory}, {@code org.apache.cassandra.metrics:type=Storage,*}
@@ -107,7 +112,10 @@ public final class JmxSource implements MetricsSource {
         return "jmx";
     }
 
-    /** Reads the MBeans on other threads, for at most five seconds. For a source that wraps this one: the sidecar does not call it. */
+    /**
+     * Reads the MBeans on other threads, for at most five seconds. This method exists for sources that wrap this one.
+     * The sidecar does not call it.
+     */
     @Override
     public List<MetricFamily> collect() throws InterruptedException {
         return calls.collectWithin(OWN_TIMEOUT);

@@ -9,9 +9,10 @@ import java.util.function.ToDoubleFunction;
 /**
  * A metric: its name, type, help text and samples.
  *
- * <p>The factory methods check their arguments at once. A host's own implementation is checked at each scrape: a family with an invalid
- * name is left out and counted as an error. Values are read once for each collection, up to a million samples. A family that
- * throws or hangs costs only its own samples, and is not read again before it returns.
+ * <p>The factory methods check their arguments at once. A host's own implementation is checked at each scrape: a family
+ * with an invalid name is left out and counted as an error. Values are read once each time the metrics are collected,
+ * up to a million samples. If a family throws or hangs, only its own samples are missing, and it is not read again
+ * until it returns.
  */
 public interface MetricFamily {
 
@@ -35,7 +36,7 @@ public interface MetricFamily {
     /**
      * Returns a family whose samples the host writes.
      *
-     * @param samples called once for each collection
+     * @param samples called once each time the metrics are collected
      * @throws IllegalArgumentException if the name is invalid
      */
     static MetricFamily of(MetricType type, String name, String help, Supplier<? extends SampleCursor> samples) {
@@ -43,10 +44,12 @@ public interface MetricFamily {
     }
 
     /**
-     * Returns a family with one sample for each item of a list. An item whose value throws or hangs costs only its own sample.
+     * Returns a family with one sample for each item of a list. If reading the value of an item throws or hangs, only
+     * that sample is missing.
      *
      * @param type a type with one value in each sample: gauge, counter, info or unknown
-     * @param items called once for each collection; the list is read by index and may be the same each time
+     * @param items called once each time the metrics are collected; the list is read by index and may be the same each
+     *     time
      * @param labels returns the labels of an item; store them in the item, so that they are encoded once
      * @param value returns the value of an item
      * @throws IllegalArgumentException if the name is invalid, or a sample of the type has several lines

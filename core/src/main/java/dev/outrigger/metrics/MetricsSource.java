@@ -24,8 +24,8 @@ public interface MetricsSource {
     List<MetricFamily> collect() throws Exception;
 
     /**
-     * Returns the label under which the errors of this source are counted. It should be the same after a restart. If several sources have
-     * the same, the later ones get a number: {@code source-2}.
+     * Returns the label under which the errors of this source are counted. It should be the same after a restart. If
+     * several sources have the same name, the later ones get a number: {@code source-2}.
      */
     default String name() {
         Class<?> type = getClass();

@@ -18,14 +18,16 @@ import java.util.List;
  * .metrics(PrometheusSource.of(meterRegistry.getPrometheusRegistry())) // Micrometer
  * }</pre>
  *
- * <p>Needs {@code io.prometheus:prometheus-metrics-model}, which a host with such a registry has. Native histograms need {@link
- * MetricsFeature#PROTOBUF}: as text, one without classic buckets has only its count, its sum and the bucket {@code +Inf}, and a warning says so. Lines with the suffix
- * {@code _created} are written where client_java's own setting {@code io.prometheus.exporter.include_created_timestamps} asks for them.
+ * <p>Needs {@code io.prometheus:prometheus-metrics-model}, which a host with such a registry has. Native histograms
+ * need {@link MetricsFeature#PROTOBUF}: in the text formats, a histogram without classic buckets has only its count,
+ * its sum and the bucket {@code +Inf}, and a warning says so. Lines with the suffix {@code _created} are written where
+ * client_java's own setting {@code io.prometheus.exporter.include_created_timestamps} asks for them.
  *
  * <p>Keeps the text of the labels between scrapes: about 60 bytes for each series. A large scrape takes about a third less time with it.
  *
- * <p>A collector that throws or hangs loses only its own families, if the registry knows their names; the others are collected again. One without
- * names costs the whole registry, unless that is from {@link #newRegistry()}.
+ * <p>If a collector throws or hangs and the registry knows its metric names, only that collector's families are
+ * missing. If the registry does not know the names, all metrics of the registry are missing, unless the registry comes
+ * from {@link #newRegistry()}.
  */
 public final class PrometheusSource implements MetricsSource {
 
@@ -42,9 +44,10 @@ public final class PrometheusSource implements MetricsSource {
     }
 
     /**
-     * Returns an empty registry whose collectors this source calls one by one, so that each loses only its own families, even if it tells no
-     * names. Micrometer's collectors tell none up to version 1.16: pass the registry to the constructor of {@code PrometheusMeterRegistry}, or
-     * make it a bean of Spring Boot. For all other users it is a normal registry.
+     * Returns an empty registry whose collectors this source calls one by one. If a collector fails, only its own
+     * families are missing, even if it declares no metric names. Micrometer's collectors declare none up to version
+     * 1.16, so pass the registry to the constructor of {@code PrometheusMeterRegistry}, or make it a bean of Spring
+     * Boot. For all other users it is a normal registry.
      */
     @SuppressWarnings("exports")
     public static PrometheusRegistry newRegistry() {

@@ -12,7 +12,7 @@ import java.util.List;
 public interface SampleWriter {
 
     /**
-     * Writes the value of a gauge, a counter, an unknown type, or (1) an info.
+     * Writes the value of a gauge, a counter, an unknown type, or an info. The value of an info is 1.
      *
      * @throws IllegalStateException if a sample of the family has several lines
      */
@@ -58,9 +58,10 @@ public interface SampleWriter {
     void summary(Labels labels, long count, double sum);
 
     /**
-     * Writes one line, for adapters of other metrics libraries. The lines of a series follow each other. If OpenMetrics does not allow what
-     * is written, such as a negative counter or a histogram without the bucket {@code +Inf}, each name of a sample is a family of type unknown
-     * there. In the name of a label, a colon is served as an underscore, and a name that starts with two underscores gets the prefix {@code key}.
+     * Writes one line, for adapters of other metrics libraries. The lines of a series follow each other. If OpenMetrics
+     * does not allow what is written, such as a negative counter or a histogram without the bucket {@code +Inf}, the
+     * OpenMetrics output contains one family of type unknown for each sample name. In the name of a label, a colon is
+     * served as an underscore, and a name that starts with two underscores gets the prefix {@code key}.
      *
      * @param suffix the suffix of the sample's name
      * @throws IllegalArgumentException if the type of the family does not have the suffix, or the labels are invalid

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * Returns how much the host stores and how much it can store. Implemented by the host.
  *
- * <p>Called on a scrape thread, once for each collection and never by two threads at the same time. If it throws, these metrics are
- * missing from that scrape.
+ * <p>Called on a scrape thread, once each time the metrics are collected and never by two threads at the same time. If
+ * it throws, these metrics are missing from that scrape.
  */
 @FunctionalInterface
 public interface StorageUsage {

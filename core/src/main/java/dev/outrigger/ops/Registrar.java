@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 /**
  * Registers what a host or an {@link Extension} adds to a sidecar that is being built.
  *
- * <p>A name that the library has added since release 0.2.0 is never taken: the host keeps it, and the check, gate
- * or route of the library gets another one, with a warning.
+ * <p>The host may use any name that the library has added since release 0.2.0. The library then renames its own check,
+ * gate or route, and logs a warning.
  *
  * <p>Each method checks its arguments at once. Not thread-safe. Has no effect after the sidecar is built.
  */

@@ -147,7 +147,7 @@ final class KeystoreKey {
         return decrypt(Arrays.copyOfRange(encrypted, NONCE_AT, encrypted.length), header);
     }
 
-    /** Does the same for nonce, ciphertext and tag without a header, and with other associated data. */
+    /** Decrypts nonce, ciphertext and tag without a header. Empty if the key or the associated data is wrong. */
     Optional<byte[]> decrypt(byte[] message, byte[] associatedData) {
         if (message.length < OVERHEAD_BYTES) {
             return Optional.empty();

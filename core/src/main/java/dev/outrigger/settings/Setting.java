@@ -50,7 +50,7 @@ public enum Setting {
 
     /** The storage class of archives. */
     S3_STORAGE_CLASS("a name such as STANDARD_IA"),
-    /** Whether a node without recipients backs up in clear where encryption was in use. */
+    /** Whether a node without recipients makes unencrypted backups where encryption was in use. */
     BACKUP_ALLOW_CLEAR("true or false"),
     /** The location of the backup policy. */
     BACKUP_LOCATION("file:///directory or s3://bucket/prefix"),
@@ -62,23 +62,23 @@ public enum Setting {
     BACKUP_TIME_ZONE("a time zone such as Europe/Berlin or UTC"),
     /** The times at which all backups are verified. */
     BACKUP_VERIFY_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
-    /** The times at which a restore is rehearsed. */
+    /** The times at which a test restore runs. */
     BACKUP_PROVE_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
     /** The largest random delay of a scheduled backup. */
     BACKUP_RANDOM_DELAY("a duration with its unit, such as 10m, or none"),
-    /** How late a scheduled run may still begin. */
+    /** How late a scheduled job may still begin. */
     BACKUP_LATEST_DELAY("a duration of a minute or more with its unit, such as 2h, or none"),
     /** How many of the newest backups are kept. */
     BACKUP_KEEP_LAST("a number >= 1, or none"),
     /** How long all backups are kept. */
     BACKUP_KEEP_FOR("a duration such as 14d, or none"),
-    /** Of how many days one backup is kept. */
+    /** How many daily backups are kept. */
     BACKUP_KEEP_DAILY("a number, or none"),
-    /** Of how many weeks one backup is kept. */
+    /** How many weekly backups are kept. */
     BACKUP_KEEP_WEEKLY("a number, or none"),
-    /** Of how many months one backup is kept. */
+    /** How many monthly backups are kept. */
     BACKUP_KEEP_MONTHLY("a number, or none"),
-    /** Of how many years one backup is kept. */
+    /** How many yearly backups are kept. */
     BACKUP_KEEP_YEARLY("a number, or none"),
     /** How many incremental backups share their data at most. */
     BACKUP_INCREMENTAL("the number of backups in a series, 2 to 100, or none"),

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Values of {@linkplain Setting settings} from a map, a file or the environment. Nothing is read unless the host asks for it. Immutable.
  *
- * <p>Spaces and a pair of quotes around a value do not count. An unknown name is an {@link IllegalArgumentException} that gives the most similar one.
+ * <p>Spaces and a pair of quotes around a value are ignored. An unknown name causes an {@link IllegalArgumentException}
+ * that suggests the most similar known name.
  *
  * <p>A host can keep settings of its own in the same places. It passes their names, in lower case with hyphens. A {@code *} in such a name stands
  * for a part that the operator chooses, as in {@code table-*-size}. If the library has the same name, only the host gets the value.
@@ -105,8 +106,8 @@ public final class Settings {
     }
 
     /**
-     * Returns settings from variables such as {@code OUTRIGGER_PORT}. Others are ignored, also those that Kubernetes sets for a Service, and
-     * Docker for a link, with a name such as {@code outrigger-metrics}.
+     * Returns settings from variables such as {@code OUTRIGGER_PORT}. Other variables are ignored. So are the variables
+     * that Kubernetes and Docker set for a Service or a link with a name such as {@code outrigger-metrics}.
      *
      * @param environment usually {@link System#getenv()}
      */
@@ -170,7 +171,7 @@ public final class Settings {
     }
 
     /**
-     * Passes a value on, if it is set.
+     * Passes the value of a setting to a consumer, if the setting is set.
      *
      * @param user throws an {@link IllegalArgumentException} if the value is not valid
      * @throws IllegalArgumentException with the name, the value and what is expected, if the value is blank or not valid
@@ -198,7 +199,10 @@ public final class Settings {
         }
     }
 
-    /** Passes the parts of a value with commas on, as {@link #ifSet} does. A comma at the end does not count. */
+    /**
+     * Splits a value at its commas and passes the parts to a consumer, as {@link #ifSet} does. A comma at the end does
+     * not count.
+     */
     public void ifListed(Setting setting, Consumer<List<String>> user) {
         ifSet(
                 setting,

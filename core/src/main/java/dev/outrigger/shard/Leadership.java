@@ -1,6 +1,6 @@
 package dev.outrigger.shard;
 
-/** Where the leader of a shard is. A store without replication always reports {@link #LOCAL}. */
+/** Where the leader of a shard is. An engine without replication always reports {@link #LOCAL}. */
 public enum Leadership {
 
     /** This node leads the shard. */

@@ -8,11 +8,11 @@ import java.util.function.Supplier;
 /**
  * Reports the shards that are open on this node, and their states. Implemented by the host.
  *
- * <p>Called on sidecar threads, never on an event loop: once a second to count the shards, in a cluster once a second to
- * tell the other members which shards are open here, every 5 s for metrics and, while a client reads the list of shards, at
- * most once a second to create that list, and for each request about the replicas of some shards. So calls of {@link #visitShards} may overlap, but never two for the same purpose.
- * While a call hangs or throws, the last states stay valid until they are 15 s old. After that, every shard counts as
- * unavailable.
+ * <p>Called on sidecar threads, never on an event loop. The sidecar counts the shards once a second, and reads them
+ * every 5 s for metrics. In a cluster, it also reads them once a second to tell the other members which shards are open
+ * here. Clients cause further calls: at most one a second for the list of shards, and one for each request about
+ * replicas. So calls of {@link #visitShards} may overlap, but never two for the same purpose. While a call hangs or
+ * throws, the last states stay valid until they are 15 s old. After that, every shard counts as unavailable.
  */
 public interface ShardProvider {
 
@@ -38,10 +38,10 @@ public interface ShardProvider {
      * threads at once; a call may take 3 seconds. If an id is repeated, out of order or negative, or a shard has no replica, the
      * whole visit is discarded.
      *
-     * <p>Pass a replica of this node that is not open yet too, as {@code LOCAL} and {@code OFFLINE}. Otherwise the node seems to have recovered
-     * as soon as its first replica is in sync.
+     * <p>Also pass the replicas of this node that are not open yet, as {@code LOCAL} and {@code OFFLINE}. Otherwise the
+     * node seems to have recovered as soon as its first replica is in sync.
      *
-     * <p>Default: a store without replication. Each shard that is open on this node has one replica, which is in sync
+     * <p>Default: an engine without replication. Each shard that is open on this node has one replica, which is in sync
      * unless the shard is unavailable.
      *
      * @throws Exception if the replicas are not known now

@@ -44,7 +44,7 @@ public record ShardState(
         this(id, Optional.empty(), status, leadership, term, commitIndex, lastApplied);
     }
 
-    /** Returns the state of a shard of a store without replication: led by this node, without a term or a log. */
+    /** Returns the state of a shard of an engine without replication: led by this node, without a term or a log. */
     public static ShardState unreplicated(int id, ShardStatus status) {
         return new ShardState(
                 id, status, Leadership.LOCAL, ShardVisitor.UNKNOWN, ShardVisitor.UNKNOWN, ShardVisitor.UNKNOWN);

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param attempts the number of started attempts, without those that ended because the queue closed or the task had to wait
  * @param waits how often an attempt ended because the task had to {@linkplain TaskFailure#waiting wait}
  * @param due the earliest time of the next attempt
- * @param fencingToken increases with each claim by a worker: the queue rejects writes of earlier workers
- * @param lease the lease of the current worker, while the task runs
+ * @param fencingToken increases with each attempt, so that the queue can reject the writes of earlier attempts
+ * @param lease the lease of the current attempt, while the task runs
  * @param cancelRequested whether the task was canceled while it ran, or its handler still has to clean up
  * @param progress the last reported progress
  * @param saved the text that the handler saved for a later attempt

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * Gives a handler access to its task, for one attempt.
  *
- * <p>Safe for use by all threads of the handler. When another worker has claimed the task, or the queue has closed without waiting longer
- * for this attempt, every method except {@link #task()} and {@link #isStopping()} throws {@link TaskLeaseLostException}, and the result
+ * <p>Safe for use by all threads of the handler. Once the queue has closed and has stopped waiting for this attempt,
+ * every method except {@link #task()} and {@link #isStopping()} throws {@link TaskLeaseLostException}, and the result
  * of the handler is ignored.
  */
 public interface TaskContext {
@@ -44,7 +44,7 @@ public interface TaskContext {
      *
      * @throws TaskCanceledException if the task was canceled: clean up, and let the exception pass
      * @throws TaskQueueClosingException if the queue is closing: stop; the task continues after the next start
-     * @throws TaskLeaseLostException if another worker may run the task: change nothing more
+     * @throws TaskLeaseLostException if the queue has closed and has given up this attempt: change nothing more
      */
     void throwIfStopping();
 

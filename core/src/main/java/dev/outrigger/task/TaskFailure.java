@@ -48,8 +48,9 @@ public final class TaskFailure extends Exception {
     }
 
     /**
-     * Returns the failure of something that the task depends on and that may come back, such as a remote store. The attempt is not counted,
-     * and the task is tried again at least every five minutes, until it has waited {@link TaskOptions#maxWait()} in all.
+     * Returns the failure of something that the task depends on and that may come back, such as a remote store. The
+     * attempt is not counted, and the task is tried again at least every five minutes, until it has waited
+     * {@link TaskOptions#maxWait()} in total.
      */
     public static TaskFailure waiting(String message, Throwable cause) {
         return new TaskFailure(message, cause, Kind.WAITING);

@@ -5,7 +5,8 @@ import static java.util.Objects.requireNonNull;
 import java.time.Instant;
 
 /**
- * The exclusive right of one queue to run a task.
+ * Records which queue is running a task. Only one queue at a time uses a state directory, so a task is never taken over
+ * because its lease has expired.
  *
  * @param owner identifies the queue
  * @param expiresAt the end of the lease, unless it is renewed

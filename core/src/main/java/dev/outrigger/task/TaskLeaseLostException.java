@@ -1,6 +1,9 @@
 package dev.outrigger.task;
 
-/** This worker has lost the lease of the task. Another worker may run it already, so the handler must not change anything more. */
+/**
+ * The queue has closed and has stopped waiting for this attempt. If the host has opened the queue again, the task may
+ * already be running a second time. So the handler must not change anything more.
+ */
 public final class TaskLeaseLostException extends TaskStopException {
 
     private static final long serialVersionUID = 1L;

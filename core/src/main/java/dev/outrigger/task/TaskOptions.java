@@ -8,8 +8,8 @@ import java.time.Duration;
  * @param concurrency how many tasks of the type run at the same time in this process, at least 1; further ones wait
  *     without blocking other types
  * @param cleanupOnCancel whether the handler runs to clean up when a waiting task is canceled
- * @param maxWait how long a task waits in all for {@linkplain TaskFailure#waiting something outside of this process}; 0
- *     or more
+ * @param maxWait how long a task waits in total for {@linkplain TaskFailure#waiting something outside of this process};
+ *     0 or more
  */
 public record TaskOptions(int concurrency, boolean cleanupOnCancel, Duration maxWait) {
 
@@ -59,8 +59,8 @@ public record TaskOptions(int concurrency, boolean cleanupOnCancel, Duration max
     }
 
     /**
-     * Sets how long a task waits in all for {@linkplain TaskFailure#waiting something outside of this process}. Shorten
-     * it if a late result is of no use.
+     * Sets how long a task waits in total for {@linkplain TaskFailure#waiting something outside of this process}.
+     * Shorten it if a late result is of no use.
      *
      * <p>Default: one day.
      *

@@ -22,7 +22,7 @@ public record TaskProgress(
         OptionalLong totalShards,
         OptionalLong remainingSeconds) {
 
-    /** The progress of a task that has not reported any. */
+    /** The progress of a task that has not reported any yet. */
     public static final TaskProgress NONE = ofPhase("");
 
     private static final int MAX_PHASE = 100;

@@ -57,7 +57,7 @@ public final class TypedText {
     public static Optional<String> fault(CharSequence part) {
         String expected = " (expected: a file saved as UTF-8, or as UTF-16 with a byte order mark)";
         if (part.chars().anyMatch(c -> c == 0)) {
-            return Optional.of("zero bytes, as in UTF-16 without a mark" + expected);
+            return Optional.of("zero bytes, as in UTF-16 without a byte order mark" + expected);
         }
         return isDecoded(part) ? Optional.empty() : Optional.of("bytes of another encoding" + expected);
     }

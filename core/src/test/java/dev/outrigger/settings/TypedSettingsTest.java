@@ -68,7 +68,7 @@ class TypedSettingsTest {
 
         Files.writeString(file(), "port=1\n", UTF_16LE);
         assertThatThrownBy(() -> Settings.fromFile(file()))
-                .hasMessageStartingWith(file() + ", line 1: zero bytes, as in UTF-16 without a mark");
+                .hasMessageStartingWith(file() + ", line 1: zero bytes, as in UTF-16 without a byte order mark");
     }
 
     @Test

@@ -48,7 +48,7 @@ final class CertificateCheck implements HealthCheck {
         if (now.isBefore(begin)) {
             return HealthResult.unhealthy("the certificate of the sidecar is not valid before " + begin)
                     .withAction(
-                            "Look at the clock of this machine. If it is right, replace the files of certificate and key.");
+                            "Look at the clock of this machine. If it is right, replace the certificate file and the key file.");
         }
         Instant end = expiry.get();
         if (!now.isBefore(end)) {
@@ -60,7 +60,7 @@ final class CertificateCheck implements HealthCheck {
                                 "the files for TLS cannot be read or used. The certificate that was read before expires at "
                                         + end)
                         .withAction(
-                                "Repair what the log outrigger.files says about them. The node may not start again before.")
+                                "Repair what the log outrigger.files says about them. The node may not start again until they are repaired.")
                 : HealthResult.healthy();
     }
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A further address on which a sidecar listens. What is set for the main address, such as TLS, does not apply to it, so
- * that a kubelet without a certificate can probe a node that asks everybody else for one:
+ * A further address on which a sidecar listens. The settings of the main address, such as TLS, do not apply to a
+ * listener. For example, the main address can require a client certificate while a kubelet probes the node without one:
  *
  * <pre>{@code
  * OpsSidecar.builder("node-1")
@@ -61,7 +61,7 @@ public final class Listener {
 
     /**
      * Returns a listener on a Unix domain socket that only the user of this process can connect to. It serves tools on
-     * the same machine without opening a port.
+     * the same machine without opening a port. Logs and statistics show these clients as {@code unix}.
      *
      * @param file the file of the socket, in an existing directory. The sidecar creates it at the start and deletes it
      *     at the end. It replaces a file that a dead process has left

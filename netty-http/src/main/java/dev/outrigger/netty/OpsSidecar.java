@@ -156,11 +156,12 @@ public final class OpsSidecar implements AutoCloseable {
     }
 
     /**
-     * {@linkplain #drain() Drains}, and waits for the {@linkplain OpsSidecarBuilder#drainDelay drain delay} as {@link #close()} does, which then does
-     * not wait again. Use it if a framework stops the host's servers: call this before it does, and close the sidecar afterwards. Liveness
-     * probes and scrapes are then answered until the end.
+     * {@linkplain #drain() Drains}, and waits for the {@linkplain OpsSidecarBuilder#drainDelay drain delay}. A later
+     * {@link #close()} does not wait again. If a framework stops the host's servers, call this method before they stop,
+     * and close the sidecar afterwards. Liveness probes and scrapes are then answered until the end.
      *
-     * <p>An interrupt ends only this wait, and stays set. In a handler, and elsewhere on the event loop, this only drains.
+     * <p>An interrupt ends only this wait, and the interrupt flag stays set. If a handler or other code on the event
+     * loop calls this method, it drains without waiting.
      */
     public void drainAndWait() {
         if (mustNotWait()) {
@@ -179,14 +180,19 @@ public final class OpsSidecar implements AutoCloseable {
     }
 
     /**
-     * Closes the sidecar, and returns when that is done. It drains; keeps answering during the delay, so that load balancers notice; runs
-     * the host's shutdown hooks; waits up to 5 s for requests in flight; closes the port; and waits up to 2 s for the log.
-     * A second call waits for the first, at most 10 s longer than its own delay, except in a shutdown hook. An interrupt of the caller ends the delay early, and has no other effect.
+     * Closes the sidecar, and returns when that is done. First the sidecar drains, and keeps answering during the delay
+     * so that load balancers notice. Then it runs the host's shutdown hooks, waits up to 5 s for requests in flight,
+     * closes the port, and waits up to 2 s for the log. If the event loop is blocked, this method still returns after a
+     * few seconds. The port then closes as soon as the event loop runs again.
      *
-     * <p>There is no delay if neither {@code /ready} nor {@code /health/quick} has ever been 200, or if {@link #drainAndWait()} has waited for it.
+     * <p>A second call waits for the first call to finish, but at most for its own delay plus 10 s. A call from a
+     * shutdown hook does not wait. An interrupt of the caller ends the delay early, and has no other effect.
      *
-     * <p>A handler must not wait for the end of its own request. There, and elsewhere on the event loop, this returns at once, and a thread
-     * {@code outrigger-close} does the work.
+     * <p>There is no delay if neither {@code /ready} nor {@code /health/quick} has ever answered 200, or if
+     * {@link #drainAndWait()} has waited for it.
+     *
+     * <p>A handler must not wait for the end of its own request. So if a handler or other code on the event loop calls
+     * this method, it returns at once, and a thread {@code outrigger-close} does the work.
      *
      * @param delay how long load balancers have to notice, at least 0
      * @throws IllegalArgumentException if the delay is negative

@@ -130,8 +130,8 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>Default: everybody who reaches the port may call every route.
      *
      * <p>Probes stay open because a kubelet and most load balancers cannot authenticate. Callers without the permission
-     * to read get the verdict of a probe, but no messages or details. {@link #protectProbes()} closes the probes, and
-     * {@link #anonymous} opens further routes.
+     * to read get the verdict of a probe, but no messages or details. {@link #protectProbes()} requires authentication
+     * for probes too, and {@link #anonymous} opens further routes.
      *
      * @param authenticator identifies the caller of a request, for example {@link dev.outrigger.http.auth.BearerAuth}
      *     or {@link dev.outrigger.http.auth.CertificateAuth}
@@ -164,7 +164,7 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>Default: probes are open to everybody who reaches the port.
      *
      * <p>Use this only if everything that probes the node can authenticate. A kubelet and most load balancers cannot,
-     * and would take the node for failed. Without {@link #auth} this method has no effect, and {@link #start()} logs a
+     * and would consider the node failed. Without {@link #auth} this method has no effect, and {@link #start()} logs a
      * warning.
      */
     public OpsSidecarBuilder protectProbes() {
@@ -178,6 +178,10 @@ public final class OpsSidecarBuilder implements Registrar {
      * allowlist.
      *
      * <p>Default: all clients are allowed.
+     *
+     * <p>The canonical spelling has no leading zeros, upper-case letters or zone, and a range has no bits set after its
+     * prefix. A client at {@code ::ffff:10.0.0.1} counts as {@code 10.0.0.1}. {@code ::/0} covers all IPv6 addresses
+     * and no IPv4 address.
      *
      * @param ranges addresses such as {@code 192.0.2.7}, or ranges such as {@code 10.0.0.0/8}, in canonical spelling.
      *     Host names are not accepted
@@ -195,9 +199,12 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: no proxy is trusted.
      *
-     * <p>A request from such a proxy gets a 403 if the client's address in the header is malformed. If it has no such
-     * header, the proxy itself counts as the client. The header of other clients is ignored, since anybody can forge
-     * it.
+     * <p>The header is read from right to left, and the first address that is not a trusted proxy is the client.
+     * Entries may have a port, and may use any IPv6 spelling.
+     *
+     * <p>A request from a trusted proxy gets a 403 if the client's address in the header is malformed. If it has no
+     * such header, the proxy itself counts as the client. The header of other clients is ignored, since anybody can
+     * forge it.
      *
      * @param ranges addresses or ranges, written as for {@link #allow}
      * @throws IllegalArgumentException if there is no range, or one is malformed
@@ -232,8 +239,8 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>Without authentication, a request that writes is refused under any other name, because an attacker's web page
      * can make its own name resolve to this address (DNS rebinding).
      *
-     * <p>A web page that comes from one of these hosts may also write whatever the {@code Host} field of its request
-     * is. The status page needs that behind a proxy that changes this field.
+     * <p>A web page that comes from one of these hosts may also send requests that write, regardless of their
+     * {@code Host} field. The status page needs that behind a proxy that changes this field.
      *
      * @param names host names without a port, in any case. An IPv6 address is written in brackets
      * @throws IllegalArgumentException if one is not a host name, or has a port
@@ -263,13 +270,15 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>Default: the host has no checks.
      *
      * <p>The names {@code backup-state}, {@code cluster-up} and {@code tls-certificate} belong to the library if the
-     * node has that feature. Any other check of the library, such as {@code backup-latest}, gives way to a check of the
-     * host with the same name: it runs as {@code outrigger-backup-latest}, and the log has one warning.
+     * node has that feature. If the host uses the name of any other check of the library, the library renames its own
+     * check. For example, {@code backup-latest} then runs as {@code outrigger-backup-latest}, and the log has one
+     * warning.
      *
      * @param name names the check in responses, metrics and logs: 1 to 63 letters, digits or {@code . _ -}, beginning
      *     with a letter or a digit
      * @param options whether a failure makes the node not live or not ready, and how often and how long the check runs
-     * @throws IllegalArgumentException if the name is not allowed, or if another check has it and does not give way
+     * @throws IllegalArgumentException if the name is not allowed, or if it belongs to another check that the library
+     *     cannot rename
      */
     @Override
     public OpsSidecarBuilder check(String name, CheckOptions options, HealthCheck check) {
@@ -283,14 +292,14 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: the host has no gates.
      *
-     * <p>The name {@code restoring} belongs to the library if the node has backups. A gate that a later release adds
-     * gives way to one of the host with the same name, as a {@linkplain #check check} does.
+     * <p>The name {@code restoring} belongs to the library if the node has backups. If the host uses the name of a gate
+     * that was added in a later release, the library renames its own gate, as it does with a {@linkplain #check check}.
      *
      * <p>A gate belongs to one sidecar. {@link #start()} throws an {@link IllegalArgumentException} if another sidecar
      * has it.
      *
-     * @throws IllegalArgumentException if another gate has the same name and does not give way, or if the gate was not
-     *     created by {@link ReadinessGate#closed} or {@link ReadinessGate#opened}
+     * @throws IllegalArgumentException if another gate has the same name and the library cannot rename it, or if the
+     *     gate was not created by {@link ReadinessGate#closed} or {@link ReadinessGate#opened}
      */
     @Override
     public OpsSidecarBuilder gate(ReadinessGate gate) {
@@ -310,8 +319,9 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * Sets the shard without which {@code /health/quick} answers 503. Choose one that the node needs for most requests.
-     * While this shard is not open on this node, the open shard with the lowest id takes its place.
+     * Sets the shard that {@code /health/quick} looks at. The probe answers 503 if this shard is unavailable. Choose
+     * one that the node needs for most requests. While this shard is not open on this node, the open shard with the
+     * lowest id takes its place.
      *
      * <p>Default: shard 0.
      *
@@ -338,7 +348,7 @@ public final class OpsSidecarBuilder implements Registrar {
 
     /**
      * Sets which {@linkplain #shards shards} must be available for the node to be ready. For example,
-     * {@link ShardRule#allAvailable()} suits a node that is of no use without one of its shards.
+     * {@link ShardRule#allAvailable()} suits a node that needs every one of its shards.
      *
      * <p>Default: at least one shard must be available, if there are any. That is {@link ShardRule#oneAvailable()} on a
      * {@linkplain #singleNode single node}. On a member of a cluster it is {@link ShardRule#anyAvailable()}, because a
@@ -456,8 +466,9 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * Records in a file of 256 KiB whether this process ends in order, and why the node was last not live. After the
-     * next start, {@code /api/v1/status} shows both, so that an operator can find out why the node was restarted.
+     * Records in a file of 256 KiB whether this process shuts down cleanly, and the reason for the last liveness
+     * failure. After the next start, {@code /api/v1/status} shows both, so that an operator can find out why the node
+     * was restarted.
      *
      * <p>Default: nothing is recorded.
      *
@@ -517,10 +528,10 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: the host has no routes.
      *
-     * <p>A route that the library has added since release 0.2.0 gives way if the host has its path. For example,
+     * <p>A route that the library has added since release 0.2.0 moves if the host uses its path. For example,
      * {@code /api/v1/replacement} then moves to {@code /api/v1/outrigger/replacement}, and the log has one warning.
      *
-     * <p>Older routes of the library and the other routes of the host do not give way. {@link #start()} throws an
+     * <p>Older routes of the library and the other routes of the host never move. {@link #start()} throws an
      * {@link IllegalArgumentException} if one of them has the same method and path as this route, or if both paths
      * match the same request and neither is more specific.
      */
@@ -612,7 +623,7 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: there are no such routes.
      *
-     * @param store remains the host's, which closes it after the sidecar
+     * @param store still belongs to the host, which must close it after the sidecar
      */
     public OpsSidecarBuilder secrets(SecretStore store) {
         config.secrets = Optional.of(store);
@@ -625,12 +636,12 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: none is installed.
      *
-     * <p>The names of the host's own extensions count as names of the host. Those that {@code Backups} has added since
-     * release 0.2.0 give way to them, as {@link #check} and {@link #route} describe. The order of the calls does not
-     * matter for this.
+     * <p>The names of the host's own extensions count as names of the host. If they clash with a name that
+     * {@code Backups} has added since release 0.2.0, the library changes its own name, as {@link #check} and
+     * {@link #route} describe. The order of the calls does not matter for this.
      *
-     * @throws IllegalArgumentException if the extension adds a check or a gate whose name is taken, and neither of the
-     *     two gives way
+     * @throws IllegalArgumentException if the extension adds a check or a gate whose name is taken, and the library can
+     *     rename neither of the two
      */
     public OpsSidecarBuilder install(Extension extension) {
         extension.install(this);
@@ -652,8 +663,8 @@ public final class OpsSidecarBuilder implements Registrar {
 
     /**
      * Sets how long {@link OpsSidecar#close()} lets {@code /ready} and {@code /health/quick} answer 503 before it goes
-     * on to close the sidecar. Load balancers need this time to notice, and to stop sending requests. A node skips
-     * the delay if neither of the two has ever been 200.
+     * on to close the sidecar. Load balancers need this time to notice, and to stop sending requests. A node skips the
+     * delay if neither of the two has ever answered 200.
      *
      * <p>Default: 16 s, which covers three failed probes at an interval of 5 s, and 1 s more. Adapt it to your load
      * balancer, and keep it below the time after which the process is killed.
@@ -675,6 +686,9 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>Each listener is called on a thread of its own: at the start, after each change, about once a second, and when
      * the sidecar closes. A slow listener misses verdicts, but never the latest one. A listener that throws is called
      * again.
+     *
+     * <p>Before a listener learns that the node is not live, the sidecar waits up to 250 ms for the log, because the
+     * listener may end the process.
      */
     public OpsSidecarBuilder onVerdict(Consumer<? super HealthVerdict> listener) {
         config.verdictListeners.add(requireNonNull(listener, "listener"));
@@ -712,7 +726,7 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>{@link #start()} throws a {@link SidecarStartException} if the group is shut down, or uses neither NIO nor
      * epoll.
      *
-     * @param group remains the host's, which shuts it down after it has closed the sidecar
+     * @param group still belongs to the host, which must shut it down after it has closed the sidecar
      */
     public OpsSidecarBuilder eventLoops(EventLoopGroup group) {
         config.eventLoops = Optional.of(group);
@@ -748,8 +762,8 @@ public final class OpsSidecarBuilder implements Registrar {
 
     /**
      * Opens the addresses, starts the checks, and runs the {@linkplain #whenStarted start hooks}. If this fails, it
-     * closes what it has opened. What a start hook or a function of {@link #routes} or {@link #prefixedMetrics} throws
-     * reaches the caller.
+     * closes what it has opened. An exception from a start hook, or from a function passed to {@link #routes} or
+     * {@link #prefixedMetrics}, reaches the caller.
      *
      * @return the running sidecar, which the host must close
      * @throws IllegalArgumentException if a prefix is malformed, or settings contradict each other: two routes

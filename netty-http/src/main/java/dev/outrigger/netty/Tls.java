@@ -37,6 +37,14 @@ public final class Tls {
     /**
      * Returns settings with a certificate from PEM files.
      *
+     * <p>The server's certificate is the first one that matches the key. A CA certificate qualifies only if it is the
+     * first in the file.
+     *
+     * <p>If the file starts with the server's certificate and each certificate names the next as its issuer, the chain
+     * is sent in that order. Otherwise the sidecar builds the chain. It sends a cross-signed issuer once for each
+     * authority that signed it, in the order of the file. If one authority has signed an issuer twice, the certificate
+     * that expires last is sent. Duplicates are sent once.
+     *
      * @param certificates the file with the server's certificate and the intermediate ones, in any order. Other
      *     certificates are skipped with a warning
      * @param privateKey the file with its private key, not encrypted, as PKCS #8, PKCS #1 or SEC 1. It may be the same
@@ -99,7 +107,8 @@ public final class Tls {
     }
 
     /**
-     * Requires a trusted certificate from every client, and fails the handshake without one.
+     * Requires a trusted certificate from every client, and fails the handshake without one. If the certificate expires
+     * or its authority is removed while a connection is open, the next request closes that connection.
      *
      * <p>Default: a client without a certificate can connect.
      *

@@ -49,14 +49,25 @@ import java.util.concurrent.locks.Lock;
  *   <li>A restored table replaces the old one with two renames while the host has closed it. If the process ends in between, the next
  *       {@linkplain DirectoryTablesBuilder#open() start} puts the old table back, and the restore continues. If the host cannot open the
  *       restored table, the old one is put back too.
- *   <li>A directory with several tables also contains {@code .outrigger}, and a restored table the file {@code .outrigger-restore}. Names that
- *       begin with a dot are no tables. Neither are {@code lost+found} and the directories that hold the state or a backup root.
- *   <li>Symbolic links within the data directory are never followed. The backup of a table that is or contains one fails. Owners, permissions and times are
- *       not part of a backup. Restored files take the group, and the group's permissions, of the directory that they replace, within the umask.
+ *   <li>A directory with several tables also contains {@code .outrigger}, and a restored table the file
+ *       {@code .outrigger-restore}. Names that begin with a dot are not tables. Neither are {@code lost+found} and the
+ *       directories that hold the state or a backup root.
+ *   <li>Symbolic links within the data directory are never followed. The backup of a table fails if the table is a
+ *       symbolic link or contains one. Owners, permissions and times are not part of a backup. Restored files inherit
+ *       the group and the group permissions of the directory that they replace, limited by the umask.
  * </ul>
  *
- * <p>For single nodes: a table has one shard. Safe for use by many threads. The host must not call it while it holds a {@linkplain
- * DirectoryTablesBuilder#writeLock lock}.
+ * <p>Pass this object itself to {@code Backups.builder} if you can. If you wrap it in your own source and target, jobs
+ * contain no warnings about directories. A table that cannot be replaced is then noticed only after its download, and
+ * the old table stays. A restore fails for a table whose directory now holds the state directory or a root, instead of
+ * skipping it.
+ *
+ * <p>With a wrapper, a node also watches every open {@code DirectoryTables} of the process that no other node uses yet.
+ * So if one process runs several nodes, open the tables and the {@code Backups} of one node before those of the next,
+ * and close both when the node stops.
+ *
+ * <p>This class is for single nodes, and each table has one shard. Safe for use by many threads. The host must not call
+ * it while it holds a {@linkplain DirectoryTablesBuilder#writeLock lock}.
  */
 @SuppressWarnings("exports") // The superclass has no member that a host can see.
 public final class DirectoryTables extends TableLayoutOwner implements BackupSource, RestoreTarget, Closeable {
@@ -88,7 +99,14 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         this.temporary = data.own.resolve("temporary");
     }
 
-    /** Opens or closes a table of the host. */
+    /**
+     * Opens or closes a table of the host.
+     *
+     * <p>If a table fails to open, the library keeps trying. Each attempt holds the table's write lock. A restore of
+     * the table waits for a running attempt. A backup of the table fails during an attempt, unless it includes several
+     * tables that share the lock. The attempts end when the table opens, when its directory is deleted, at
+     * {@code Backups.tableDropped}, and when {@code Backups} or {@code DirectoryTables} is closed.
+     */
     @FunctionalInterface
     public interface TableAction {
 
@@ -96,17 +114,22 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         void run(TableName table) throws Exception;
     }
 
-    /** Tells whether two directories have the same table in them. */
+    /**
+     * Summarizes the content of a table, so that a test restore can compare the restored copy with the original.
+     *
+     * <p>A fingerprint must not open a file that the host has locked, because closing the file would release the lock.
+     */
     @FunctionalInterface
     public interface Fingerprint {
 
         /**
-         * Returns a short text that differs if data is missing, such as the number of records and the last one. Called on a thread of the
-         * sidecar, for each snapshot and each rehearsal. During a snapshot nobody writes to the table, so writes wait for this method.
+         * Returns a short text that differs if data is missing, such as the number of records and the last one. Called
+         * on a thread of the sidecar, for each snapshot and each test restore. During a snapshot nobody writes to the
+         * table, so writes wait for this method.
          *
-         * @param table the directory of a live or a restored table, without the excluded files in the latter. No file of a live table may be
-         *     changed
-         * @throws Exception if the table cannot be read; the backup of the table or the rehearsal then fails
+         * @param table the directory of a live or a restored table. A restored table lacks the excluded files. This
+         *     method must not change any file of a live table
+         * @throws Exception if the table cannot be read; the backup of the table or the test restore then fails
          */
         String of(Path table) throws Exception;
     }
@@ -129,14 +152,16 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     }
 
     /**
-     * Creates a builder for a store in whose root each directory is a table of that name. Tables are restored one by one, so directories
-     * that belong together must be {@linkplain #oneTable one table}.
+     * Creates a builder for an engine that keeps each table in its own subdirectory of a root. The name of the
+     * subdirectory is the name of the table. Tables are restored one by one, so directories that belong together must
+     * be {@linkplain #oneTable one table}.
      *
      * @param root the directory with the tables, on one file system
      * @param closer closes a table, if it is open: when it returns, nobody uses the files until the opener is called. Reads and writes wait
      *     or fail meanwhile. If it throws, the table stays open
-     * @param opener opens a table again, or one that is new. If it throws, the table stays closed, and the library calls it again with
-     *     pauses until it returns. It is never called beside another action for the same table
+     * @param opener opens a table again, or one that is new. If it throws, the table stays closed, and the library
+     *     calls it again with pauses until it returns. It is never called at the same time as another action for the
+     *     same table
      */
     public static DirectoryTablesBuilder builder(Path root, TableAction closer, TableAction opener) {
         return new DirectoryTablesBuilder(root, false, closer, opener);
@@ -156,7 +181,11 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         OpenLayouts.OF_PROCESS.add(data);
     }
 
-    /** Ends the tries to open closed tables, and lets another process use the tables while this one goes on. The end of the process does the same. */
+    /**
+     * Stops trying to open closed tables, and unlocks the directory so that another process can use it. Waits up to 2
+     * seconds for a running attempt to open a table, and does not interrupt it. A process that is about to end need not
+     * call this method.
+     */
     @Override
     public void close() throws IOException {
         data.reopening.stop();
@@ -196,7 +225,10 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         return data.hasData(table);
     }
 
-    /** Takes the snapshots of the tables that have the same lock together. To hold several locks at once could be a deadlock. */
+    /**
+     * Takes snapshots at the same moment of all tables that share a write lock. Tables with different locks are handled
+     * one after the other, because holding several locks could cause a deadlock.
+     */
     @Override
     public Map<TableName, TableSnapshot> snapshots(List<TableName> tables) throws Exception {
         Map<Lock, List<LiveTable>> groups = new LinkedHashMap<>();

@@ -45,8 +45,9 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Sets the lock that the host holds while it writes to a table, also in the background, so that a snapshot can
-     * leave the table open. A snapshot then closes the table only if the host has a file locked or open for writing.
+     * Sets the lock that the host holds while it writes to a table, including writes in the background, so that a
+     * snapshot can leave the table open. A snapshot then closes the table only if the host has a file locked or open
+     * for writing.
      *
      * <p>Default: there is no lock, and each snapshot closes the table, takes its files and opens it again.
      *
@@ -54,8 +55,8 @@ public final class DirectoryTablesBuilder {
      * may close and open the table meanwhile, so the lock must be reentrant. Whenever the lock is free, everything that
      * the host has acknowledged must be in the files, not in buffers of the process.
      *
-     * @param lockOf returns the lock of a table, also of one that does not exist yet. It may return the same lock for
-     *     all tables
+     * @param lockOf returns the lock of a table, even if it does not exist yet. It may return the same lock for all
+     *     tables
      */
     public DirectoryTablesBuilder writeLock(Function<? super TableName, ? extends Lock> lockOf) {
         this.writeLock = Optional.of(requireNonNull(lockOf, "lockOf"));
@@ -102,7 +103,7 @@ public final class DirectoryTablesBuilder {
      * If the predicate is true for a directory with the state or a root, {@code BackupsBuilder.open()} throws an
      * {@link IllegalArgumentException}. Without a predicate, other data in such a directory makes backups partial.
      *
-     * @param isTable receives the name of a directory in the root, also of one that does not exist
+     * @param isTable receives the name of a directory in the root, even if it does not exist
      * @throws IllegalStateException if this builder is from {@link DirectoryTables#oneTable}
      */
     public DirectoryTablesBuilder tables(Predicate<String> isTable) {
@@ -129,11 +130,11 @@ public final class DirectoryTablesBuilder {
     }
 
     /**
-     * Lets {@linkplain dev.outrigger.backup.spi.BackupPolicy#proveEvery(java.time.Duration) rehearsals} open a restored
-     * table and compare it with the table that was backed up. This shows that the host can use a backup, and not only
-     * that its files are intact.
+     * Lets {@linkplain dev.outrigger.backup.spi.BackupPolicy#proveEvery(java.time.Duration) test restores} open a
+     * restored table and compare it with the table that was backed up. This shows that the host can use a backup, and
+     * not only that its files are intact.
      *
-     * <p>Default: there is no fingerprint, and a rehearsal only reads the backup.
+     * <p>Default: there is no fingerprint, and a test restore only reads the backup.
      *
      * @param newFingerprint returns a short text about the content of a table, such as the number of its records
      */
@@ -158,6 +159,10 @@ public final class DirectoryTablesBuilder {
      * {@link DirectoryTables#oneTable} it creates only the parent, and leaves the directory itself to the engine.
      *
      * <p><b>Call it before the host opens its tables</b>, in the only process that uses them.
+     *
+     * <p>A process may call this method again, but only one {@code Backups} at a time may use the directory. The
+     * directory stays locked until the process ends or closes its last {@code DirectoryTables}. If the file system has
+     * no locks, a warning is logged instead.
      *
      * @return the source and the target for {@code Backups.builder}
      * @throws IOException if the root cannot be read or written, if another process on this machine uses it, or if a

@@ -118,7 +118,10 @@ final class Reopening implements ClosedTables {
         return new TableException(own + reason.get(), failure);
     }
 
-    /** Does the same for an error of the host. Throws it if the table is open. */
+    /**
+     * Wraps an error of the host in an exception that says that the table is closed. Throws the error itself if the
+     * table is open.
+     */
     Exception explain(TableName table, Error failure) {
         Optional<String> reason = reasonOf(table);
         if (reason.isEmpty()) {

@@ -158,7 +158,7 @@ final class SnapshotFiles extends TableVisitor {
         return new TableInUseException(
                 name,
                 isClosed
-                        ? "was changed while its table was closed (expected: nobody uses it then, also no other process,"
+                        ? "was changed while its table was closed (expected: nobody uses it then, not even another process,"
                                 + " or excluded names it)"
                         : "was changed without the write lock. Background work that holds the lock avoids this,"
                                 + " and so does excluded if the file is not needed");

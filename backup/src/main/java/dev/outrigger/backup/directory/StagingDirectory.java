@@ -50,9 +50,10 @@ public final class StagingDirectory {
     }
 
     /**
-     * Returns the directory of a shard that will replace another directory. The restored files take the group of that one, and the
-     * permissions of the group within the umask. They stay private if it does not exist, or if the process may not give files to its group.
-     * No other user can reach them until the host moves the returned directory.
+     * Returns the directory of a shard that will replace another directory. The restored files inherit the group and
+     * the group permissions of the replaced directory, limited by the umask. They stay private if that directory does
+     * not exist, or if the process may not assign files to its group. No other user can reach them until the host moves
+     * the returned directory.
      *
      * @param replaced the live directory; it is looked at only when the staging directory is created
      * @throws IOException if it cannot be created

@@ -13,19 +13,20 @@ import java.util.function.Consumer;
  * Schedules the backups at one location: how often they are made and verified, and how long they are kept. Immutable:
  * each setter returns a copy.
  *
- * <p>Retention deletes only backups that the same writer has made for the same {@linkplain #rule(String) rule}: those
- * of this schedule, and those whose request names the rule. It never deletes the last good copy of a table.
+ * <p>Retention deletes only backups that the same writer has made for the same
+ * {@linkplain #rule(String) retention rule}. These are the scheduled backups, and the backups whose request names the
+ * rule. It never deletes the last good copy of a table.
  *
  * @param location of the backups
  * @param rule the name of the retention rule
  * @param backupInterval the time between two backups; empty if they have no interval
  * @param jitter the largest random delay of a backup, so that not all nodes start at the same time
  * @param verifyEvery the time between two verifications of all backups; empty for none
- * @param proveEvery the time between two rehearsals of a restore; empty for none
+ * @param proveEvery the time between two test restores; empty for none
  * @param keepLast how many backups to keep; empty for no limit
  * @param keepFor how long to keep backups; empty for no limit
- * @param seriesLength how many {@linkplain #incremental incremental} backups share their data at most; empty if each
- *     backup is whole
+ * @param seriesLength how many {@linkplain #incremental incremental} backups share their data at most; empty for full
+ *     backups
  * @param times the schedules by the calendar
  * @param keepPeriods the retention by the calendar
  */
@@ -79,7 +80,7 @@ public record BackupPolicy(
         }
     }
 
-    /** Creates a policy without a calendar. */
+    /** Creates a policy that has no calendar settings. */
     public BackupPolicy(
             String location,
             String rule,
@@ -104,7 +105,7 @@ public record BackupPolicy(
                 KeptPeriods.NONE);
     }
 
-    /** Creates a policy without a calendar, whose backups are whole. */
+    /** Creates a policy that makes full backups and has no calendar settings. */
     public BackupPolicy(
             String location,
             String rule,
@@ -150,16 +151,17 @@ public record BackupPolicy(
     }
 
     /**
-     * Makes a backup of all tables at times of the calendar, in the {@linkplain #timeZone time zone} of this policy.
-     * Replaces {@link #backupEvery}, and keeps the random delay.
+     * Makes a backup of all tables at fixed times, in the {@linkplain #timeZone time zone} of this policy. Replaces
+     * {@link #backupEvery}, and keeps the random delay.
      *
      * <p>Default: backups are made only on request.
      *
-     * <p>A time that daylight saving skips or repeats runs once. If the node was down at a planned time, it makes one
-     * backup at its start, unless that is later than the {@linkplain #latestDelay latest delay}.
+     * <p>If daylight saving time skips or repeats a planned time, the backup still runs exactly once. If the node was
+     * down at a planned time, it makes one backup at its start, unless that is later than the
+     * {@linkplain #latestDelay latest delay}.
      *
-     * @param when a time of each day such as {@code 02:00}, or a cron expression of five fields as Kubernetes has it,
-     *     such as {@code 0 2 * * 1-5}
+     * @param when a time of each day such as {@code 02:00}, or a cron expression of five fields as in a Kubernetes
+     *     CronJob, such as {@code 0 2 * * 1-5}
      * @throws IllegalArgumentException if the text is neither, or names a day that does not exist
      */
     public BackupPolicy backupAt(String when) {
@@ -167,11 +169,11 @@ public record BackupPolicy(
     }
 
     /**
-     * Makes a backup of all tables at times of the calendar, each after a random delay.
+     * Makes a backup of all tables at fixed times, each after a random delay.
      *
      * @param when written as for {@link #backupAt(String)}
-     * @param newJitter the largest random delay that is added to a planned time, from 0 to a hundred years. A delay
-     *     always ends before the next planned time
+     * @param newJitter the largest random delay that is added to a planned time, from 0 to a hundred years. A delay is
+     *     at most nine tenths of the time until the next planned backup
      * @throws IllegalArgumentException if the text is malformed, or the delay is out of range
      */
     public BackupPolicy backupAt(String when, Duration newJitter) {
@@ -192,11 +194,11 @@ public record BackupPolicy(
     }
 
     /**
-     * Leaves out a scheduled run that cannot begin in time, for example because the node was down. Use this if a backup
+     * Leaves out a scheduled job that cannot begin in time, for example because the node was down. Use this if a backup
      * closes the engine, which must not happen during the day. A backup that is left out is reported as one that did
-     * not happen. A run that has begun in time is not stopped.
+     * not happen. A job that has begun in time is not stopped.
      *
-     * <p>Default: a run that was missed is made once, however late.
+     * <p>Default: a job that was missed runs once, however late.
      *
      * @param delay counts from the planned time. {@code BackupsBuilder.open()} throws an
      *     {@link IllegalArgumentException} unless it exceeds the random delay by a minute
@@ -215,7 +217,8 @@ public record BackupPolicy(
      *
      * @param interval the time between two backups, from a second to a hundred years
      * @param newJitter the largest random delay that is added to each planned time, from 0 to a hundred years. It keeps
-     *     many nodes from starting their backups at the same time. A delay always ends before the next planned time
+     *     many nodes from starting their backups at the same time. A delay is at most nine tenths of the time until the
+     *     next planned backup
      * @throws IllegalArgumentException if a duration is out of range
      */
     public BackupPolicy backupEvery(Duration interval, Duration newJitter) {
@@ -245,7 +248,7 @@ public record BackupPolicy(
     }
 
     /**
-     * Verifies all backups at times of the calendar. Replaces {@link #verifyEvery(Duration)}, which names the cost.
+     * Verifies all backups at fixed times. Replaces {@link #verifyEvery(Duration)}, which names the cost.
      *
      * @param when written as for {@link #backupAt(String)}
      * @throws IllegalArgumentException if the text is malformed
@@ -258,17 +261,17 @@ public record BackupPolicy(
     }
 
     /**
-     * Rehearses a restore at regular intervals, which shows that a restore works and how long it takes. A rehearsal
+     * Runs a test restore at regular intervals, which shows that a restore works and how long it takes. The job
      * restores the newest good backup of this writer beside the live tables, compares it with what was backed up, and
      * removes it again. It needs free space for the largest table.
      *
-     * <p>Default: restores are rehearsed only on request.
+     * <p>Default: test restores run only on request.
      *
      * <p>If the host does not implement {@link RestoreTarget#rehearse}, the backup is verified instead. If backups are
      * encrypted and the node has no source of private keys, {@code BackupsBuilder.open()} throws an
      * {@link IllegalArgumentException}.
      *
-     * @param interval the time between two rehearsals, from a second to a hundred years
+     * @param interval the time between two test restores, from a second to a hundred years
      * @throws IllegalArgumentException if the interval is out of range
      */
     public BackupPolicy proveEvery(Duration interval) {
@@ -280,8 +283,7 @@ public record BackupPolicy(
     }
 
     /**
-     * Rehearses a restore at times of the calendar. Replaces {@link #proveEvery(Duration)}, which says what a rehearsal
-     * needs.
+     * Runs a test restore at fixed times. Replaces {@link #proveEvery(Duration)}, which says what a test restore needs.
      *
      * @param when written as for {@link #backupAt(String)}
      * @throws IllegalArgumentException if the text is malformed
@@ -294,8 +296,8 @@ public record BackupPolicy(
     }
 
     /**
-     * Deletes a backup when its rule has this many newer backups that are not known to be damaged. If the policy
-     * has several settings that keep backups, a backup stays as long as one of them keeps it.
+     * Deletes a backup when its retention rule has this many newer backups that are not known to be damaged. If the
+     * policy has several settings that keep backups, a backup stays as long as one of them keeps it.
      *
      * <p>Default: the number of backups has no limit.
      *
@@ -310,8 +312,8 @@ public record BackupPolicy(
      *
      * <p>Default: the age of backups has no limit.
      *
-     * <p>A clock can be wrong, so age alone never deletes a backup. It also stays until there are as many newer good
-     * backups as the schedule makes in this duration. Therefore {@code BackupsBuilder.policy} throws an
+     * <p>A clock can be wrong, so age alone never deletes a backup. A backup also stays until there are as many newer
+     * good backups as the schedule makes in this duration. Therefore {@code BackupsBuilder.policy} throws an
      * {@link IllegalArgumentException} if the policy has neither a schedule of backups nor {@link #keepLast(int)}.
      *
      * @param duration from a second to a hundred years
@@ -323,11 +325,11 @@ public record BackupPolicy(
     }
 
     /**
-     * Keeps the newest good backup of each of the last days that have one, in the {@linkplain #timeZone time zone} of
-     * this policy. Days without a backup do not count. While there are fewer such days, the oldest backup stays too. A
-     * backup that no setting of this policy keeps is deleted.
+     * Keeps the newest good backup of each day, for this number of days. Days are counted back from the newest backup,
+     * in the {@linkplain #timeZone time zone} of this policy. Days without a backup do not count. While fewer days than
+     * this have a backup, the oldest backup stays too. A backup that no setting of this policy keeps is deleted.
      *
-     * <p>Default: 0, which keeps none for this reason.
+     * <p>Default: 0, so this setting keeps no backup.
      *
      * @throws IllegalArgumentException if the number is negative
      */
@@ -336,10 +338,10 @@ public record BackupPolicy(
     }
 
     /**
-     * Keeps one backup of each of the last weeks that have one, as {@link #keepDaily} does for days.
-     * A week begins on Monday, as in ISO 8601.
+     * Keeps one backup per week for this number of weeks, as {@link #keepDaily} does for days. A week begins on Monday,
+     * as in ISO 8601.
      *
-     * <p>Default: 0, which keeps none for this reason.
+     * <p>Default: 0, so this setting keeps no backup.
      *
      * @throws IllegalArgumentException if the number is negative
      */
@@ -348,9 +350,9 @@ public record BackupPolicy(
     }
 
     /**
-     * Keeps one backup of each of the last months that have one, as {@link #keepDaily} does for days.
+     * Keeps one backup per month for this number of months, as {@link #keepDaily} does for days.
      *
-     * <p>Default: 0, which keeps none for this reason.
+     * <p>Default: 0, so this setting keeps no backup.
      *
      * @throws IllegalArgumentException if the number is negative
      */
@@ -359,9 +361,9 @@ public record BackupPolicy(
     }
 
     /**
-     * Keeps one backup of each of the last years that have one, as {@link #keepDaily} does for days.
+     * Keeps one backup per year for this number of years, as {@link #keepDaily} does for days.
      *
-     * <p>Default: 0, which keeps none for this reason.
+     * <p>Default: 0, so this setting keeps no backup.
      *
      * @throws IllegalArgumentException if the number is negative
      */
@@ -370,11 +372,11 @@ public record BackupPolicy(
     }
 
     /**
-     * Makes the backups of this policy's rule incremental, which saves space and transfer if little data changes
-     * between them. Each backup still reads all data, but stores only the pieces that have changed. Any backup can be
-     * deleted, and all others can still be restored.
+     * Makes the backups of this policy's retention rule incremental, which saves space and transfer if little data
+     * changes between them. Each backup still reads all data, but stores only the pieces that have changed. Any backup
+     * can be deleted, and all others can still be restored.
      *
-     * <p>Default: each backup is whole.
+     * <p>Default: every backup is a full backup.
      *
      * <p>The backups of one series share pieces, and the next series shares nothing with it. One damaged piece can cost
      * all backups of its series, so keep more than {@code n} backups. {@code BackupsBuilder.open()} logs a warning if

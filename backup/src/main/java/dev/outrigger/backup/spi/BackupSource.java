@@ -29,12 +29,17 @@ public interface BackupSource {
     Optional<TableSnapshot> snapshot(TableName table) throws Exception;
 
     /**
-     * Takes snapshots of several tables at the same moment, so that a backup has no write without the writes to other tables that came before
-     * it. Not called in a cluster.
+     * Takes snapshots of several tables at the same moment. If the backup contains a write, it then also contains all
+     * earlier writes to the other tables. Not called in a cluster.
      *
-     * @return the snapshots by table, without tables that do not exist; the caller closes them. By default empty: this host cannot do that,
-     *     and the backup takes each {@linkplain #snapshot snapshot} when the turn of its table comes
-     * @throws Exception if a snapshot fails, and none is open; the backup then takes each for itself, too
+     * <p>A backup that resumes after a crash takes new snapshots of its unfinished tables, so its tables are then from
+     * different moments.
+     *
+     * @return the snapshots by table, without tables that do not exist; the caller closes them. The default is an empty
+     *     map, which means that the host cannot take snapshots together. The backup then takes the
+     *     {@linkplain #snapshot snapshot} of each table when it reaches that table
+     * @throws Exception if a snapshot fails. No snapshot may be left open. The backup then takes the snapshots one by
+     *     one, and its result contains a warning
      */
     default Map<TableName, TableSnapshot> snapshots(List<TableName> tables) throws Exception {
         return Map.of();

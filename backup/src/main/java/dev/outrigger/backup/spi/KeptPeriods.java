@@ -1,7 +1,8 @@
 package dev.outrigger.backup.spi;
 
 /**
- * Of how many periods of the calendar a {@link BackupPolicy} keeps one backup. The setters of the policy create it. Immutable.
+ * The numbers of days, weeks, months and years for which a {@link BackupPolicy} keeps one backup each. The setters of
+ * the policy create it. Immutable.
  *
  * @param daily the number of days, or 0
  * @param weekly the number of ISO weeks, or 0

@@ -10,11 +10,12 @@ import java.util.Optional;
 /**
  * The times at which the jobs of a {@link BackupPolicy} run. The setters of the policy create it. Immutable.
  *
- * @param zone of these times, and of retention by the calendar
- * @param backups as {@link BackupPolicy#backupAt(String)} takes them; empty if they have an interval or no schedule
- * @param verifications the same for verifications
- * @param rehearsals the same for rehearsals
- * @param latestDelay how late a run may still begin; empty for no limit
+ * @param zone the time zone of the schedules, and of daily, weekly, monthly and yearly retention
+ * @param backups the times of backups, written as for {@link BackupPolicy#backupAt(String)}; empty if backups have an
+ *     interval or no schedule
+ * @param verifications the times of verifications, in the same format
+ * @param rehearsals the times of test restores, in the same format
+ * @param latestDelay how late a scheduled job may still begin; empty for no limit
  */
 public record PlannedTimes(
         ZoneId zone,

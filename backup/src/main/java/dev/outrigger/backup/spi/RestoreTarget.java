@@ -52,9 +52,14 @@ public interface RestoreTarget {
     Path stage(RestoreId restore, TableName table, int shard) throws Exception;
 
     /**
-     * Puts a table in place, completely and atomically: at any time, also after a crash, there is either the old table or the staged one.
-     * Does nothing if this restore has put this table in place before. In a cluster, the members have already decided that an existing
-     * table is replaced, and this method is called until it succeeds.
+     * Puts a table in place, completely and atomically: at any time, even after a crash, there is either the old table
+     * or the staged one. Does nothing if this restore has put this table in place before. In a cluster, the members
+     * have already decided that an existing table is replaced, and this method is called until it succeeds.
+     *
+     * <p>On a single node, if this method throws anything but a {@link TableExistsException}, the library calls it once
+     * more. If the second call throws too, the library asks {@link #isInPlace}. If that returns false, the table fails
+     * and {@link #abort} follows. A repeated call in the same process finds the staged files as the previous call left
+     * them. After a restart, a shard is downloaded again only if its number of files has changed.
      *
      * @throws TableExistsException if a table exists that must not be replaced
      * @throws Exception if the table was not put in place; the old table is unchanged
@@ -62,8 +67,9 @@ public interface RestoreTarget {
     void commit(StagedTable staged) throws Exception;
 
     /**
-     * Tells whether this restore has put this table in place, and nothing has replaced it since. Returns false if {@link #commit} was never
-     * called.
+     * Tells whether this restore has put this table in place, and nothing has replaced it since. Returns false if
+     * {@link #commit} was never called. Once the answer is true, it must stay true after later writes to the table and
+     * after a power failure. If this method throws, nothing is removed, and the job asks again in its next attempt.
      *
      * @throws Exception if this is unknown
      */
@@ -77,28 +83,30 @@ public interface RestoreTarget {
     void drop(RestoreId restore, TableName table) throws Exception;
 
     /**
-     * Rehearses a restore: opens the staged table beside the live ones, reads what its fingerprints need, and closes it. The live tables, and
-     * what the node shows of itself, do not change. {@link #abort} follows in any case. Meanwhile, the same table may be backed up, or put in
-     * place by a restore. In a cluster, the table has only the shards that this
-     * member leads.
+     * Runs a test restore: opens the staged table beside the live ones, reads what its fingerprints need, and closes
+     * it. This must change neither the live tables nor the state that the node reports. {@link #abort} follows in any
+     * case. Meanwhile, the same table may be backed up, or put in place by a restore. In a cluster, the table has only
+     * the shards that this member leads.
      *
-     * @return the fingerprint of each shard by its id, as {@link ShardDescription#fingerprint} has it; empty if this host cannot open a table
-     *     beside the live ones, as by default. Backups are then proven by reading them
-     * @throws Exception if the table cannot be opened, so that the rehearsal has failed
+     * @return the fingerprint of each shard by its id, as {@link ShardDescription#fingerprint} has it; empty if this
+     *     host cannot open a table beside the live ones, as by default. The library then verifies the backup instead
+     * @throws Exception if the table cannot be opened; the test restore then fails
      */
     default Optional<Map<Integer, String>> rehearse(StagedTable staged) throws Exception {
         return Optional.empty();
     }
 
     /**
-     * Removes all staged files of a table, and never the live one: at a start it may also follow {@link #drop}.
+     * Removes all staged files of a table. It must never remove the live table. At startup it may also be called after
+     * {@link #drop}.
      *
      * @throws Exception if something could not be removed; it is tried again later
      */
     void abort(RestoreId restore, TableName table) throws Exception;
 
     /**
-     * Lists the staged tables of all restores. Called at the start, to abort tables whose restore will not continue.
+     * Lists the staged tables of all restores, including a replaced table that has not been dropped yet. Called at the
+     * start, to abort tables whose restore will not continue.
      *
      * @throws Exception if they cannot be listed
      */

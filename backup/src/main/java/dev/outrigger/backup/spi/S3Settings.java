@@ -106,12 +106,12 @@ public final class S3Settings {
         return kmsKey;
     }
 
-    /** The storage class of archives; empty for that of the bucket. */
+    /** The storage class of archives; empty for the bucket's default. */
     public Optional<String> storageClass() {
         return storageClass;
     }
 
-    /** The id of the lifecycle rule that ends no series of incremental backups; empty for none. */
+    /** The id of the lifecycle rule whose announced expiry incremental backups ignore; empty for none. */
     public Optional<String> ignoredLifecycleRule() {
         return ignoredLifecycleRule;
     }
@@ -198,8 +198,8 @@ public final class S3Settings {
          * Sets the region of the buckets, for which requests are signed.
          *
          * <p>Default: the region that the system property {@code aws.region}, or the variable {@code AWS_REGION} or
-         * {@code AWS_DEFAULT_REGION} names. If there is none and no {@link #endpoint}, that of the AWS profile, and
-         * for Amazon S3 then that of the machine. Otherwise {@code us-east-1}.
+         * {@code AWS_DEFAULT_REGION} names. If there is none and no {@link #endpoint}, the region of the AWS profile
+         * applies. For Amazon S3, the region of the machine comes next. Otherwise {@code us-east-1}.
          *
          * @throws IllegalArgumentException if the region is blank
          */
@@ -256,7 +256,7 @@ public final class S3Settings {
          *
          * <p>Default: 60 s.
          *
-         * <p>A request with a body gets a sixtieth of the timeout more for each MiB, which is 1 s by default. The
+         * <p>For each MiB of a request's body, the timeout grows by one sixtieth, which is 1 s by default. The
          * completion of an upload gets a multiple of the timeout.
          *
          * @throws IllegalArgumentException if the timeout is 0 or less

@@ -14,8 +14,9 @@ import java.util.Optional;
  * @param range the key range of the shard, if shards are ranges
  * @param appliedIndex the last log index that the files contain, or {@link #UNKNOWN}
  * @param term of that index, or {@link #UNKNOWN}
- * @param fingerprint of the content at the moment of the snapshot, in any form, such as a checksum or the number of keys; empty if there is
- *     none. A {@linkplain RestoreTarget#rehearse rehearsal} compares it. It has the same limits as the name
+ * @param fingerprint of the content at the moment of the snapshot, in any form, such as a checksum or the number of
+ *     keys; empty if there is none. A {@linkplain RestoreTarget#rehearse test restore} compares it. It has the same
+ *     limits as the name
  */
 public record ShardDescription(
         int id,

@@ -13,7 +13,8 @@ import java.nio.file.Path;
  *
  * @param path relative to the shard, with {@code /} as the separator; a restore creates the same path
  * @param bytes the length of the file
- * @param opener opens the file; may be called more than once
+ * @param opener opens the file; may be called more than once. Every stream must return the same bytes, and exactly as
+ *     many as {@code bytes} says
  */
 public record ShardFile(String path, long bytes, Opener opener) {
 

@@ -16,8 +16,9 @@ public interface TableSnapshot extends AutoCloseable {
     List<ShardSnapshot> shards();
 
     /**
-     * Returns how many bytes of disk space the snapshot uses that the table does not. A backup that waits for its store closes snapshots that
-     * hold too much. What several snapshots share counts for each. Empty if this is unknown; then it assumes the length of all files.
+     * Returns how many bytes of disk space the snapshot uses that the table does not. A backup that waits for its store
+     * closes snapshots that hold too much. Space that several snapshots share counts for each of them. Empty if this is
+     * unknown; the backup then assumes the length of all files.
      *
      * @throws IOException if the file system fails
      */

@@ -33,7 +33,7 @@ public sealed interface Location permits FileLocation, S3Location {
         throw new LocationFormatException(typed.contains(":") ? "its scheme is unknown" : "not an absolute path");
     }
 
-    /** Does the same for a name that a store has listed; empty if it is malformed. */
+    /** Parses a location that a store has listed; empty if it is malformed. */
     static Optional<Location> tryParse(String text) {
         try {
             return Optional.of(parse(text));

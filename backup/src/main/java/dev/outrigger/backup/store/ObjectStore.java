@@ -62,7 +62,7 @@ public interface ObjectStore extends AutoCloseable {
     /** Returns the length and version of an object, if it exists. */
     Optional<StoredObject> stat(ObjectName name) throws IOException;
 
-    /** Does the same, and finds out whether the object can be read. */
+    /** Returns the length and version of an object if it exists, and finds out whether the object can be read. */
     default Optional<ObjectStatus> status(ObjectName name) throws IOException {
         return stat(name).map(object -> new ObjectStatus(object, false));
     }
@@ -141,7 +141,7 @@ public interface ObjectStore extends AutoCloseable {
         forEach("", visitor);
     }
 
-    /** Does the same for the objects whose names begin with a prefix. */
+    /** Visits, ascending by name, the objects whose names begin with a prefix. */
     default void forEach(String prefix, Visitor visitor) throws IOException {
         int limit = 1_000;
         String after = "";
@@ -155,7 +155,10 @@ public interface ObjectStore extends AutoCloseable {
         } while (page.size() == limit);
     }
 
-    /** Does the same for the objects whose names begin with one of several prefixes. Their names must fit into memory. */
+    /**
+     * Visits, ascending by name, the objects whose names begin with one of several prefixes. Their names must fit into
+     * memory.
+     */
     default void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
         NamePrefixes wanted = NamePrefixes.of(prefixes);
         if (wanted.shortest().size() > 100) { // Then it is mostly faster to list all objects.
@@ -241,7 +244,10 @@ public interface ObjectStore extends AutoCloseable {
      */
     int removeUnfinished(String prefix, boolean dryRun) throws IOException;
 
-    /** Does the same for some objects. Searches the location once, since a directory may have a million files. */
+    /**
+     * Removes what unfinished writes of some objects have left. Searches the location once, since a directory may have
+     * a million files.
+     */
     default void removeUnfinished(Collection<ObjectName> names) throws IOException {
         Set<ObjectName> unfinished = names.isEmpty() ? Set.of() : unfinished();
         for (ObjectName name : names) {

@@ -119,7 +119,7 @@ public class StoreException extends IOException {
     }
 
     /**
-     * Does the same for something else that a job waits for.
+     * Converts the failure of something other than the store that a job waits for.
      *
      * @param subject such as "the plan store"
      */

@@ -88,7 +88,7 @@ final class EncryptionChecks {
         backup.files().forEach(file -> requireRecipients(file.name().value(), recipients));
     }
 
-    /** Does the same for one of its files or pieces. */
+    /** Checks that one file or piece of a backup is encrypted to these recipients, and to no others. */
     void requireRecipients(String file, List<KeyPair> recipients) {
         if (!writers.get(file).equals(recipients)) {
             throw new Violation("a backup has a file for other recipients", file + " for " + writers.get(file));

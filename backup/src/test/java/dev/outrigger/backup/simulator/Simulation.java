@@ -349,7 +349,10 @@ final class Simulation {
         }
     }
 
-    /** Does the same less often, and only in a history in which the next process may have other keys or another policy. */
+    /**
+     * Rarely kills the active process at its next operation, and only in a history in which the next process may have
+     * other keys or another policy.
+     */
     void mayKillForOtherSettings() {
         if ((keys.areUsed() || hasIncrements) && choices.oneIn(2)) {
             mayKill();

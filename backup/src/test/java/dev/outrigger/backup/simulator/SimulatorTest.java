@@ -133,7 +133,7 @@ class SimulatorTest {
                 " 74 | since member n2 has some",
                 "  7 | since the newest backup of this writer",
                 "  3 | since this node may replace the writer",
-                " 42 | This node cannot restore or rehearse it"
+                " 42 | This node cannot restore or test it"
             })
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
         assertThat(history(seed)).anyMatch(line -> line.contains(event));

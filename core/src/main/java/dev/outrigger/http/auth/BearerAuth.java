@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Authenticates callers by a bearer token (RFC 6750). A request must have exactly one {@code Authorization} header.
  *
- * <p>For clients that know nothing else, a token may also be the password of Basic authentication (RFC 7617), with any user name. The
- * caller may then only read, whatever the permission of the token, because browsers remember such passwords and send them unasked.
+ * <p>For clients that cannot send a bearer token, a token may also be the password of Basic authentication (RFC 7617),
+ * with any user name. The caller may then only read, whatever the permission of the token, because browsers remember
+ * such passwords and send them unasked.
  *
  * <p>Several tokens can be valid at the same time, so that a token can be replaced without interruption. The hash of a token is
  * compared with all valid tokens in constant time. Immutable and safe for use by any thread.
@@ -37,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  * operator   write    7hSb1A…
  * }</pre>
  *
- * or a single token. That token has the permission to write, and the name of the file or variable. A space and {@code #} after
- * the three words begin a comment. A file is in UTF-8, or in UTF-16 with a byte order mark. The sidecar reads files again
- * every 5 s. If a file becomes empty, unreadable or malformed, the previous tokens stay valid, and there is a warning and a
- * metric, so that authentication is never disabled by accident.
+ * or a single token. A single token may write, and is named after the file or variable. A space and {@code #} after the
+ * three words begin a comment. A file is in UTF-8, or in UTF-16 with a byte order mark. The sidecar reads files again
+ * every 5 s. If a file becomes empty, unreadable or malformed, the previous tokens stay valid, and there is a warning
+ * and a metric, so that authentication is never disabled by accident.
  */
 public final class BearerAuth implements Authenticator {
 

@@ -39,7 +39,9 @@ public final class RecordingRoute implements Handler {
                     RunningRecording.MEDIA_TYPE,
                     JsonSchema.bytes())
             .error(400, "The body is malformed, or seconds is missing or out of range.")
-            .error(409, "Another recording is running.")
+            .error(
+                    409,
+                    "Another recording is running, or a recording of the host includes the environment or the command line.")
             .error(501, "The JVM does not have the module jdk.jfr.");
 
     private final Executor lane;

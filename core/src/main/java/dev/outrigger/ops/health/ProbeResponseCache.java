@@ -12,10 +12,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the responses for the latest report. A new verdict is encoded on the thread that publishes it. New results and ages with the same
- * verdict are encoded for the probes that ask for them. After any probe, {@code /ready} is encoded with the next report, which shows
- * that the node still has memory. Also detects on the event loop that the monitor has stopped working, and
- * publishes that itself, without a lock.
+ * Holds the responses for the latest report. A new verdict is encoded on the thread that publishes it. New results and
+ * ages with the same verdict are encoded for the probes that ask for them. After any probe, {@code /ready} is encoded
+ * with the next report, which shows that the node still has memory. Also detects on the event loop that the monitor has
+ * stopped working, and publishes that itself, without a lock.
+ *
+ * <p>If no memory is left, a probe gets the last body that was encoded for its route. Its verdict is current, but its
+ * details may be old. A large report is encoded when it is published, and again after each tick, so its times may be a
+ * few seconds old.
  */
 final class ProbeResponseCache {
 

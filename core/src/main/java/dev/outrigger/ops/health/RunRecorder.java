@@ -89,7 +89,7 @@ public final class RunRecorder implements AutoCloseable {
         try {
             file.close();
         } catch (IOException e) {
-            LOG.warn("The file of this run could not be closed", e);
+            LOG.warn("The runFile of this process could not be closed", e);
         }
     }
 }

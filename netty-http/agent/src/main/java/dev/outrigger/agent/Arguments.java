@@ -9,7 +9,8 @@ import java.util.Optional;
 /** The options behind the name of the jar: {@code name=value,…}. Faults are kept for later, since they must not end a tool. Runs on Java 8. */
 final class Arguments {
 
-    static final String COMMA_REMEDY = "a value with a comma goes into the file of config=, or into the environment";
+    static final String COMMA_REMEDY =
+            "a value with a comma goes into the file named by config=, or into the environment";
 
     private final Map<String, String> values = new LinkedHashMap<>();
     private final List<String> faults = new ArrayList<>();

@@ -51,7 +51,7 @@ public final class CalendarSchedule implements Schedule {
 
     @Override
     public long runsIn(Duration duration) {
-        return MostRuns.in(duration, cron);
+        return PlannedTimeCounter.maxIn(duration, cron);
     }
 
     @Override

@@ -64,7 +64,7 @@ public final class CronExpression {
         List<String> fields = List.of(expanded.split(" ", -1));
         if (fields.size() != CronField.values().length) {
             throw new IllegalArgumentException(
-                    "schedule: '" + plain + "' (expected: " + OtherDialects.advice(fields) + ")");
+                    "schedule: '" + plain + "' (expected: " + CronSyntaxAdvice.advice(fields) + ")");
         }
         CronExpression cron = new CronExpression(fields);
         if (LEAP_YEAR.atDay(1).datesUntil(LEAP_YEAR.plusYears(1).atDay(1)).noneMatch(cron::includes)) {

@@ -131,7 +131,7 @@ final class ListedRetention implements CatalogScan.Observer {
             return own.stream()
                     .collect(Collectors.toMap(
                             found -> found.listed().id(),
-                            any -> "no rule deletes a backup while the manifest of " + corrupt.orElseThrow()
+                            any -> "no retention rule deletes a backup while the manifest of " + corrupt.orElseThrow()
                                     + " is unreadable"));
         }
         // A manifest can have become unreadable since its position was cached.
@@ -139,7 +139,8 @@ final class ListedRetention implements CatalogScan.Observer {
         Map<BackupId, String> texts = new HashMap<>(decide(own));
         if (rule.isPresent() && !isCollecting()) {
             String unknown = "unknown: this writer has too many backups or tables here for a list."
-                    + " POST /gc?dry_run=true tells what rule " + rule.get().name() + " deletes";
+                    + " POST /gc?dry_run=true tells what retention rule "
+                    + rule.get().name() + " deletes";
             own.stream()
                     .map(found -> found.backup().entry())
                     .filter(entry -> entry.origin().flatMap(BackupOrigin::rule).equals(rule.map(RetentionRule::name)))

@@ -126,7 +126,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
             throw new IllegalStateException("shards: " + written.keySet() + " (expected: " + shards + ")");
         }
         if (!shards(members, table).equals(shards)) {
-            throw new MemberFailedException("the table's shards are others than when the backup began");
+            throw new MemberFailedException("the table's shards have changed since the backup began");
         }
         TableMetadata metadata = new TableMetadata(
                 table,

@@ -44,12 +44,13 @@ final class ShardRoutes {
                     .optional(EncryptionQuery.FIELD, JsonSchema.bool()))
             .responses(
                     200,
-                    "With encryption_only, the member starts no job, and only tells whether it has recipients.",
+                    "With encryption_only, the member starts no job. has_recipients tells whether it encrypts."
+                            + " restored names the backup that it restored last, or is null if it has made a backup since.",
                     Response.JSON,
                     EncryptionQuery.ANSWER)
             .responses(
                     202,
-                    "A job writes the requested shards that this member leads, or rehearses their restore.",
+                    "A job writes the requested shards that this member leads, or runs a test restore of them if rehearsal is true.",
                     Response.JSON,
                     JsonSchema.object()
                             .field("backup_id", JsonSchema.string())
@@ -60,9 +61,9 @@ final class ShardRoutes {
             .error(
                     409,
                     "The lock file of the backup is missing or does not match the request, or the member has other recipients.")
-            .error(422, "The member has no key for the rehearsal.")
+            .error(422, "The member has no key for the test restore.")
             .error(501, "The store does not support conditional writes.")
-            .error(503, "The node starts or drains.");
+            .error(503, "The node is starting or draining.");
 
     private ShardRoutes() {}
 

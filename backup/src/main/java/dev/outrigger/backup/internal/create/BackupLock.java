@@ -32,8 +32,12 @@ import java.util.stream.Stream;
 /**
  * The lock of a backup that is being written, as its writer holds it.
  *
- * <p>The lock names every file before the file is written, itself or through the metadata of its table. After a crash it tells which files to remove. One write names the files of all
- * tables that are still to be written, and complete tables are recorded as the {@link LockSchedule} says. Used by one thread.
+ * <p>The lock names every file before the file is written, itself or through the metadata of its table. After a crash
+ * it tells which files to remove. One write names the files of all tables that are still to be written, and complete
+ * tables are recorded as the {@link LockSchedule} says. Used by one thread.
+ *
+ * <p>If a table needs new names, the same write reserves spare names for the later tables, since a member that fails
+ * for one table usually fails for the next.
  */
 final class BackupLock {
 

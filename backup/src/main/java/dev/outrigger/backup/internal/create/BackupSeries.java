@@ -63,7 +63,7 @@ final class BackupSeries {
                 attempt.snapshots().series().or(attempt.lock()::series));
         Optional<SeriesId> suspect = choice.withLostFile();
         if (suspect.isPresent()) {
-            recordDamage(suspect.get(), "a member file is missing");
+            recordDamage(suspect.get(), "a membership file is missing");
         }
         return Optional.of(chosen);
     }
@@ -116,7 +116,7 @@ final class BackupSeries {
             new Sweep(context, repository, JobControl.NONE).run(series, Set.of());
         } catch (IOException e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.warn("Some pieces of series {} may remain; garbage collection removes them later", series, e);
+            LOG.warn("Some pieces of series {} may remain; a cleanup removes them later", series, e);
         }
     }
 }

@@ -55,7 +55,7 @@ public final class ClearTextGuard {
         return cause(request, repository, members, index)
                 .map(cause -> "recipients: none (expected: some, since " + cause
                         + "). Start this node with its backup-recipients-file, which is recipientsFile() or encryptTo() in code."
-                        + " To back up in clear, set backup-allow-clear, which is allowClear() in code");
+                        + " To back up without encryption, set backup-allow-clear, which is allowClear() in code");
     }
 
     private Optional<String> cause(
@@ -127,7 +127,10 @@ public final class ClearTextGuard {
     }
 
     private static Recipients unknown(BackupId id, Exception cause) {
-        LOG.warn("Backup {} cannot be read. Even if it is encrypted, it prevents no backup in clear", id, cause);
+        LOG.warn(
+                "Backup {} cannot be read. Even if it is encrypted, it does not prevent an unencrypted backup",
+                id,
+                cause);
         return Recipients.NONE;
     }
 }

@@ -43,7 +43,10 @@ public final class TableBackup {
         return names;
     }
 
-    /** Does the same if the metadata is known. If the lock was written before the shards were known, the metadata becomes their list. */
+    /**
+     * Chooses the names of the archives and of the known metadata, and records them in the lock. If the lock was
+     * written before the shards were known, the metadata becomes their list.
+     */
     BackupNames lockNames(List<Integer> shards, byte[] metadata) throws IOException {
         LockedTable entry = attempt.lock().take(table, shards, true);
         names = entry.names(names.id());

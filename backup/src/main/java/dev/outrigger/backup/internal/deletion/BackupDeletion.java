@@ -77,8 +77,8 @@ public final class BackupDeletion {
     }
 
     /**
-     * Does the same for several backups of one writer. Writes all markers first, and then reads the names at the location once, not for each
-     * backup.
+     * Replaces the manifests of several backups of one writer by tombstones. Writes all markers first, and then reads
+     * the names at the location once, not for each backup.
      *
      * @param backups of the writer, from which the ids were chosen; empty to delete even the last good copy of a table
      * @param rejected receives the backups that stay, with the reason
@@ -191,7 +191,7 @@ public final class BackupDeletion {
     }
 
     /**
-     * Does the same for several backups.
+     * Removes the files of several deleted backups.
      *
      * @param series is swept even if none of them is in it
      */

@@ -166,11 +166,14 @@ public final class BackupExpiration {
     }
 
     private void reportSkipped(Exception reason) {
-        skipped = Optional.of("no rule deletes a backup now, since those of writer " + context.writer()
+        skipped = Optional.of("no retention rule deletes a backup now, since the backups of writer " + context.writer()
                 + " cannot all be read: "
                 + (reason instanceof IOException failure ? Repositories.describe(failure) : reason.getMessage()));
         skipped.ifPresent(control::log);
-        LOG.warn("No rule deletes a backup now, since those of writer {} cannot all be read", context.writer(), reason);
+        LOG.warn(
+                "No retention rule deletes a backup now, since the backups of writer {} cannot all be read",
+                context.writer(),
+                reason);
     }
 
     /** Returns the oldest first, so that an interruption leaves no gap. */

@@ -112,7 +112,7 @@ public final class GarbageCollection {
     }
 
     /**
-     * Does the same after a rule has deleted backups.
+     * Runs the cleanup after a retention rule has deleted backups.
      *
      * @param expired count as deleted: in a dry run their tombstones were not stored
      */

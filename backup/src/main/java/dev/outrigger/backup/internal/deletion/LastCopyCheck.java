@@ -71,7 +71,8 @@ final class LastCopyCheck {
     }
 
     /**
-     * Does the same if the backups of the writer are known.
+     * Refuses to delete a backup that may have the last good copy of a table. The caller has already read the writer's
+     * backups.
      *
      * @param backups all backups of the writer, in any order, with all damage that was known when the markers were written
      */

@@ -85,7 +85,8 @@ public final class DiskSync implements AutoCloseable {
     }
 
     /**
-     * Does the same for a large file. Waits while several ones are being forced, so that the caller is not faster than the disk for long.
+     * Forces a large file to the disk, in the background. Waits while several large files are being forced, so that the
+     * caller is not faster than the disk for long.
      *
      * @throws IOException if a file that was added earlier could not be forced
      */

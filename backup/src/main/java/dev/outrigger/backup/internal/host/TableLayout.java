@@ -34,7 +34,7 @@ public interface TableLayout {
         return location instanceof FileLocation file ? tableAround(file.directory()) : Optional.empty();
     }
 
-    /** Does the same for a directory. */
+    /** Returns the table that contains a directory. The table may not exist yet. */
     default Optional<TableName> tableAround(Path directory) throws IOException {
         return Optional.empty();
     }

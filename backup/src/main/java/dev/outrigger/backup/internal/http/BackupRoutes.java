@@ -33,7 +33,7 @@ public final class BackupRoutes {
     static final String NO_BACKUP = "The backup does not exist.";
     static final String STORE_REFUSES =
             "The store refuses the request, and a retry does not help. The response has the reason.";
-    static final String NO_STORE = "The node starts or drains, or the store does not answer.";
+    static final String NO_STORE = "The node is starting or draining, or the store does not answer.";
 
     private static final JsonSchema TABLE = JsonSchema.object()
             .field("name", JsonSchema.string())

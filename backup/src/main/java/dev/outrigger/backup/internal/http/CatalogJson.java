@@ -149,6 +149,6 @@ final class CatalogJson {
         return JsonWriter.object(json -> json.field("table", table.value())
                 .field("writer", writer.value())
                 .strings("backups", BackupJson.ids(copies))
-                .field("retention", "rules may delete the copies of the table in these backups"));
+                .field("retention", "retention rules may delete the copies of the table in these backups"));
     }
 }

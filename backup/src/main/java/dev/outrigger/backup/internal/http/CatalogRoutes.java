@@ -90,7 +90,7 @@ public final class CatalogRoutes {
             .error(404, BackupRoutes.NO_BACKUP)
             .error(
                     422,
-                    "The manifest is damaged or has no valid signature, or the node lacks the key for a rehearsal.");
+                    "The manifest is damaged or has no valid signature, or the node lacks the key for a test restore.");
 
     private static final Operation LIST = AT_LOCATION
             .query(
@@ -107,7 +107,7 @@ public final class CatalogRoutes {
                     "The backups, newest first. Each has the version of the product in <product>_version, and in locked_until"
                             + " the time until which Object Lock protects it, or null. size_bytes is what a restore"
                             + " downloads, added_bytes the part of it that this backup has written, and series names the"
-                            + " incremental backups that share pieces; it is null for a whole backup. An empty list"
+                            + " incremental backups that share pieces; it is null for a full backup. An empty list"
                             + " names the locations below it that have backups in locations_below;"
                             + " locations_below_complete is false if not all were searched.",
                     Response.JSON,
@@ -186,12 +186,12 @@ public final class CatalogRoutes {
             .query("own", FLAG, "Required to delete the backups of this node's own writer.")
             .query("dry_run", FLAG, "Only reports what would be deleted." + ALSO_IN_BODY)
             .responses(202, "A job deletes the backups.", Response.JSON, GC_JOB)
-            .error(409, "The writer is that of this node, and own is not true.");
+            .error(409, "The writer is this node's own, and own is not true.");
 
     private static final Operation GC = DESTRUCTIVE
-            .query("dry_run", FLAG, "Only reports what would be deleted, and by which rule.")
+            .query("dry_run", FLAG, "Only reports what would be deleted, and by which retention rule.")
             .requestBody(LOCATION.optional("dry_run", JsonSchema.anyOf(JsonSchema.bool(), FLAG)))
-            .responses(202, "A job collects the garbage.", Response.JSON, GC_JOB);
+            .responses(202, "A job runs the cleanup.", Response.JSON, GC_JOB);
 
     private final MaintenanceService maintenance;
     private final BackupOverview overview;
@@ -241,7 +241,7 @@ public final class CatalogRoutes {
                         .handledBy(ErrorMapping.wrap(
                                 request -> routes.submit(VerifyTask.TYPE, request, maintenance::verify))),
                 Route.writing(Method.POST, all + "/{id}/prove")
-                        .summary("Rehearses the restore of a backup")
+                        .summary("Runs a test restore of a backup")
                         .describedBy(PROVE)
                         .handledBy(ErrorMapping.wrap(
                                 request -> routes.submit(RehearsalTask.TYPE, request, maintenance::prove))),

@@ -28,7 +28,7 @@ public final class DroppedTableRoutes {
 
     private static final Operation AT_LOCATION = Operation.of(BackupRoutes.TAG)
             .requiredQuery("location", JsonSchema.string(), "The location of the backups.")
-            .query("writer", JsonSchema.string(), "The writer of the backups. Default: that of this node.")
+            .query("writer", JsonSchema.string(), "The writer of the backups. Default: this node's writer.")
             .error(400, "The table, the writer or the location is malformed.")
             .error(403, BackupRoutes.NOT_ALLOWED)
             .error(502, BackupRoutes.STORE_REFUSES)
@@ -69,7 +69,7 @@ public final class DroppedTableRoutes {
                         .describedBy(PUT)
                         .handledBy(ErrorMapping.wrap(routes::put)),
                 Route.writing(Method.DELETE, path)
-                        .summary("Removes the mark of a dropped table")
+                        .summary("Stops treating a table as dropped")
                         .describedBy(DELETE)
                         .handledBy(ErrorMapping.wrap(routes::delete)));
     }

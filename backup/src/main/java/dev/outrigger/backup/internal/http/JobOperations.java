@@ -58,7 +58,9 @@ final class JobOperations {
             .query(
                     "role",
                     JsonSchema.enumOf("main", "part", "background"),
-                    "Lists only main jobs, their parts, or routine and work for other members.")
+                    "part selects the parts of this node's jobs. background selects the parts of other members' jobs,"
+                            + " and routine jobs unless they fail: schedule, dropped-table, and the cleanup after a backup."
+                            + " main selects the rest.")
             .responses(
                     200,
                     "The jobs, newest first. The field next is null on the last page.",

@@ -43,13 +43,14 @@ public final class ReplacementRoutes {
     private static final Operation GET = Operation.of(BackupRoutes.TAG)
             .responses(
                     200,
-                    "The note, or null. The field state is for the other members of a cluster.",
+                    "The replacement notice, or null. The field state is for the other members of a cluster.",
                     Response.JSON,
                     JsonSchema.object().field("replacement", NOTE.nullable()).field("state", JsonSchema.any()));
 
     private static final Operation DELETE = Operation.of(BackupRoutes.TAG)
             .responses(
-                    204, "The note has ended, and retention rules may delete the older backups of this node's writer.")
+                    204,
+                    "The replacement notice is dismissed, and retention rules may delete the older backups of this node's writer.")
             .error(502, BackupRoutes.STORE_REFUSES)
             .error(503, BackupRoutes.NO_STORE);
 
@@ -90,10 +91,11 @@ public final class ReplacementRoutes {
                                                     (fields, state) -> state.write(fields))));
                         }),
                 Route.writing(Method.DELETE, path)
-                        .summary("Dismisses the note about older backups, so that retention rules may delete them")
+                        .summary(
+                                "Dismisses the replacement notice, so that retention rules may delete the older backups")
                         .describedBy(DELETE)
                         .handledBy(ErrorMapping.wrap(request -> {
-                            request.notes().operation("dismiss the note about older backups");
+                            request.notes().operation("dismiss the replacement notice");
                             replacement.dismiss();
                             return Response.empty(204);
                         })));

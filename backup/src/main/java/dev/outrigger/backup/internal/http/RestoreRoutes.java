@@ -64,10 +64,10 @@ public final class RestoreRoutes {
             .details(
                     "A dry run also reports which tables the restore would replace on this node, the size of the download, and the"
                             + " estimated duration. In a cluster, warnings name the members that the restore would wait for."
-                            + " Warnings also name the files that go with a replaced table although backups leave them out.")
+                            + " Warnings also name the files that backups leave out and that the restore would delete with the replaced table.")
             .responses(200, "The dry run found no problem.", Response.JSON, OUTCOME)
             .responses(202, "The job is accepted.", Response.JSON, OUTCOME)
-            .error(400, DestructiveRequest.REFUSED + " Also if a table is not in the backup.")
+            .error(400, DestructiveRequest.REFUSED + " This status is also returned if a table is not in the backup.")
             .error(403, BackupRoutes.NOT_ALLOWED)
             .error(404, BackupRoutes.NO_BACKUP)
             .error(409, "A table exists or is in use, or the backup is being deleted, or is archived.")

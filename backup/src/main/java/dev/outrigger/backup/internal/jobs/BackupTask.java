@@ -145,7 +145,7 @@ public final class BackupTask extends JobAttempt {
             try (BackupRepository repository = services.repositories().open(request.location())) {
                 at(repository).abort();
             } catch (IOException | RejectedRequestException | RuntimeException | Error e) {
-                LOG.warn("Some files of backup {} may remain; garbage collection removes them later", request.id(), e);
+                LOG.warn("Some files of backup {} may remain; a cleanup removes them later", request.id(), e);
                 JobServices.followUp(request.location(), maintenance::submitGcLater);
             }
         }

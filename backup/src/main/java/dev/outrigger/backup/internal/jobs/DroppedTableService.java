@@ -106,7 +106,7 @@ public final class DroppedTableService implements TaskHandler {
         try {
             List<BackupId> copies = add(table, services.backup().writer(), Location.parse(request.string("location")));
             services.metrics().at(Location.parse(request.string("location"))).recordChange();
-            task.log("rules may delete the copies of table " + table + " in " + copies.size() + " backups");
+            task.log("retention rules may delete the copies of table " + table + " in " + copies.size() + " backups");
         } catch (RejectedRequestException e) {
             if (e.reason() == Reason.UNUSABLE) {
                 throw TaskFailure.retryable(String.valueOf(e.getMessage()), e);

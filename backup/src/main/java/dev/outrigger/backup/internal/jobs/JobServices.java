@@ -46,7 +46,7 @@ public record JobServices(
         try {
             next.accept(location);
         } catch (TaskRefusedException | TaskStoreException e) {
-            LOG.warn("The follow-up task at {} could not be recorded", location, e);
+            LOG.warn("The follow-up job at {} could not be recorded", location, e);
         }
     }
 }

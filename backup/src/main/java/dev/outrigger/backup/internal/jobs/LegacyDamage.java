@@ -92,7 +92,7 @@ public final class LegacyDamage {
         } catch (IOException | RuntimeException e) {
             if (logged.add(backup)) {
                 LOG.warn(
-                        "Backup {} at {} was found damaged, but is not listed so until that can be stored there",
+                        "Backup {} at {} was found damaged, but is not listed as damaged until that can be stored there",
                         backup.id(),
                         backup.location(),
                         e);

@@ -93,7 +93,7 @@ public final class RehearsalTask extends MaintenanceTask {
                 ? request.backup()
                 : new WriterBackups(context, repository, context.writer()).newestGood();
         if (proving.isEmpty()) {
-            control.log("there is no good backup to prove");
+            control.log("there is no good backup for a test restore");
             return TaskResult.none();
         }
         try {
@@ -111,7 +111,7 @@ public final class RehearsalTask extends MaintenanceTask {
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.RESTORING && !control.mayWait() && !control.isCanceled()) {
                 throw new RejectedRequestException(
-                        Reason.CONFLICT, "restores had priority for too long; prove the backup again after them");
+                        Reason.CONFLICT, "restores had priority for too long; repeat the test restore after them");
             }
             throw e;
         }
@@ -122,7 +122,7 @@ public final class RehearsalTask extends MaintenanceTask {
         if (proving.isPresent() && (failure instanceof RejectedRequestException || !control.isCanceled())) {
             services.metrics().recordFailedRehearsal();
             LOG.warn(
-                    "Backup {} could not be proven. The node and its tables are not affected: {}",
+                    "The test restore of backup {} failed. The node and its tables are not affected: {}",
                     proving.get(),
                     failure.getMessage());
         }
@@ -219,7 +219,10 @@ public final class RehearsalTask extends MaintenanceTask {
         try {
             proven.write(repository, context.writer());
         } catch (IOException e) {
-            LOG.warn("The metrics will not know after a restart that backup {} was proven", proven.backup(), e);
+            LOG.warn(
+                    "The metrics will not know after a restart that backup {} passed a test restore",
+                    proven.backup(),
+                    e);
         }
     }
 

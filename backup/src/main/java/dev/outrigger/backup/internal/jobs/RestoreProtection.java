@@ -117,7 +117,7 @@ public final class RestoreProtection {
             }
         } catch (IOException | RejectedRequestException | RuntimeException e) {
             LOG.warn(
-                    "Restore {} has ended, but the location of backup {} does not know it. Until the next garbage collection the backup"
+                    "Restore {} has ended, but the location of backup {} does not know it. Until the next cleanup the backup"
                             + " cannot be deleted. Tables that were declared dropped still count as dropped: {}",
                     restore,
                     backup,
@@ -139,11 +139,7 @@ public final class RestoreProtection {
                 }
             }
         } catch (IOException | RejectedRequestException | RuntimeException e) {
-            LOG.warn(
-                    "Backup {} cannot be deleted until the next garbage collection, though job {} has ended",
-                    backup,
-                    job,
-                    e);
+            LOG.warn("Backup {} cannot be deleted until the next cleanup, though job {} has ended", backup, job, e);
         }
     }
 

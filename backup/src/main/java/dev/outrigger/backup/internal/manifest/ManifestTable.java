@@ -30,7 +30,7 @@ public record ManifestTable(
     public ManifestTable {
         shards = List.copyOf(shards);
         if (error.isPresent() == metadata.isPresent() || (error.isPresent() && !shards.isEmpty())) {
-            throw new IllegalArgumentException("table " + name + ": neither whole nor failed");
+            throw new IllegalArgumentException("table " + name + ": neither complete nor failed");
         }
         for (int i = 1; i < shards.size(); i++) {
             if (shards.get(i - 1).id() >= shards.get(i).id()) {

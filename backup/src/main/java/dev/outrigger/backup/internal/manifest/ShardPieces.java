@@ -20,8 +20,8 @@ public record ShardPieces(SeriesId series, List<RunId> runs, long bytes, long ad
     public ShardPieces {
         runs = List.copyOf(runs);
         if (runs.isEmpty() || addedBytes < 0 || addedBytes > bytes) {
-            throw new IllegalArgumentException("pieces: " + runs.size() + " runs, " + addedBytes + " of " + bytes
-                    + " bytes added (expected: a run, and 0 to all bytes)");
+            throw new IllegalArgumentException("pieces: " + runs.size() + " piece groups, " + addedBytes + " of "
+                    + bytes + " bytes added (expected: a piece group, and 0 to all bytes)");
         }
     }
 

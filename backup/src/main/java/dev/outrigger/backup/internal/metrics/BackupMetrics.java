@@ -86,7 +86,7 @@ public final class BackupMetrics {
         }
     }
 
-    /** Does the same for the backups of earlier processes. */
+    /** Records until when the completed backups of earlier processes are locked, and what they have added. */
     public void readResults(Stream<Task> backups, Function<Task, Optional<Location>> locationOf) {
         backup.readResults(
                 backups,
@@ -170,11 +170,11 @@ public final class BackupMetrics {
                 abortedUploads::sum));
         families.add(MetricFamily.gauge(
                 prefix + "_backup_orphans",
-                "Backup files that belong to no backup, as of the last garbage collection.",
+                "Backup files that belong to no backup, as of the last cleanup.",
                 () -> summaries().mapToLong(LocationSummary::orphans).sum()));
         families.add(MetricFamily.gauge(
                 prefix + "_backup_oldest_restore_seconds",
-                "Age of the oldest restore of any node that still uses a backup, as of the last garbage collection.",
+                "Age of the oldest restore of any node that still uses a backup, as of the last cleanup.",
                 () -> summaries()
                         .mapToLong(summary -> summary.longestRestore().toSeconds())
                         .max()
@@ -182,14 +182,14 @@ public final class BackupMetrics {
         families.add(MetricFamily.ofEach(
                 MetricType.GAUGE,
                 prefix + "_backup_stored",
-                "Backups at the locations of this node, as of its last retention or garbage collection job.",
+                "Backups at the locations of this node, as of its last cleanup.",
                 this::groupTotals,
                 BackupMetrics::labels,
                 group -> group.getValue().backups()));
         families.add(MetricFamily.ofEach(
                 MetricType.GAUGE,
                 prefix + "_backup_stored_bytes",
-                "Size of the backups at the locations of this node without their pieces, as of its last retention or garbage collection job.",
+                "Size of the backups at the locations of this node without their pieces, as of its last cleanup.",
                 this::groupTotals,
                 BackupMetrics::labels,
                 group -> group.getValue().bytes()));
@@ -202,7 +202,7 @@ public final class BackupMetrics {
         families.add(MetricFamily.ofEach(
                 MetricType.GAUGE,
                 prefix + "_backup_piece_bytes",
-                "Size of the pieces of incremental backups at the locations of this node, as it has last counted them.",
+                "Size of the pieces of incremental backups at the locations of this node, as of its last count.",
                 () -> summaries().flatMap(summary -> summary.pieceBytes().stream()).reduce(Long::sum).stream()
                         .toList(),
                 bytes -> Labels.none(),
@@ -232,18 +232,17 @@ public final class BackupMetrics {
         return List.of(
                 MetricFamily.gauge(
                         prefix + "_proven_timestamp_seconds",
-                        "Time of the last successful restore rehearsal; 0 if there was none.",
+                        "Time of the last successful test restore; 0 if there was none.",
                         () -> ofLastRehearsal(last -> last.provenAt().toEpochMilli())),
                 MetricFamily.gauge(
                         prefix + "_proven_duration_seconds",
-                        "Duration of the last successful restore rehearsal: the recovery time.",
+                        "Duration of the last successful test restore: the recovery time.",
                         () -> ofLastRehearsal(last -> last.duration().toMillis())),
                 MetricFamily.gauge(
                         prefix + "_proven_data_timestamp_seconds",
-                        "Start time of the backup in the last successful restore rehearsal: the recovery point.",
+                        "Start time of the backup in the last successful test restore: the recovery point.",
                         () -> ofLastRehearsal(last -> last.dataTime().toEpochMilli())),
-                MetricFamily.counter(
-                        prefix + "_prove_failures_total", "Failed restore rehearsals.", failedRehearsals::sum));
+                MetricFamily.counter(prefix + "_prove_failures_total", "Failed test restores.", failedRehearsals::sum));
     }
 
     /** Returns a time or a duration of the last rehearsal, in seconds; 0 if there was none. */

@@ -62,7 +62,7 @@ public final class LocationSummary {
         }
     }
 
-    /** Does the same for all backups, and so forgets those that other nodes have deleted. */
+    /** Replaces what is known about the damage of all backups, and so forgets those that other nodes have deleted. */
     public synchronized void recordAllVerified(List<VerificationResult> results, List<BackupId> unread) {
         damaged.keySet().retainAll(Set.copyOf(unread));
         results.forEach(this::recordVerified);
@@ -115,7 +115,7 @@ public final class LocationSummary {
         pieceBytes.values().removeIf(bytes -> bytes == 0);
     }
 
-    /** Does the same for all series, and so forgets those that other nodes have removed. */
+    /** Records what cleanups have left of all series, and so forgets those that other nodes have removed. */
     public synchronized void recordAllPieces(Map<SeriesId, Long> left) {
         knowsAllSeries = true;
         pieceBytes.clear();

@@ -32,21 +32,18 @@ public final class TaskMetrics {
                 MetricFamily.ofEach(
                         MetricType.GAUGE,
                         prefix + "_tasks",
-                        "Tasks, by state.",
+                        "Jobs, by state.",
                         () -> states,
                         state -> Labels.of("state", state.label()),
                         state -> stats.states().getOrDefault(state, 0)),
                 MetricFamily.gauge(
                         prefix + "_tasks_waiting",
-                        "Pending tasks that wait for an external system, such as a store that does not answer.",
+                        "Pending jobs that wait for an external system, such as a store that does not answer.",
                         stats::waiting),
-                byType(prefix + "_tasks_completed_total", "Tasks completed by this process.", stats.completed()),
-                byType(
-                        prefix + "_tasks_failed_total",
-                        "Tasks that failed permanently in this process.",
-                        stats.failed()),
+                byType(prefix + "_tasks_completed_total", "Jobs completed by this process.", stats.completed()),
+                byType(prefix + "_tasks_failed_total", "Jobs that failed permanently in this process.", stats.failed()),
                 MetricFamily.counter(
-                        prefix + "_tasks_unreadable_total", "Task records that could not be read.", stats::unreadable));
+                        prefix + "_tasks_unreadable_total", "Job records that could not be read.", stats::unreadable));
     }
 
     private static MetricFamily byType(String name, String help, Map<String, Long> counts) {

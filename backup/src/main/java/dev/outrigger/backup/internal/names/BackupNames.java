@@ -120,7 +120,7 @@ public record BackupNames(BackupId id, String suffix, boolean encrypted, boolean
         return idBefore(MANIFEST_SUFFIX, name);
     }
 
-    /** Does the same for a text, which need not be the name of an object. */
+    /** Returns the id of the backup if a text is the name of a manifest. The text need not be the name of an object. */
     public static Optional<BackupId> idOfManifest(String name) {
         return ObjectName.isValid(name) ? idOfManifest(new ObjectName(name)) : Optional.empty();
     }

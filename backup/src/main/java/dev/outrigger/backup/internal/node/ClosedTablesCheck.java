@@ -25,7 +25,7 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
 
     private static final int MAX_NAMED = 3;
     private static final String ACTION =
-            "Repair the cause that the log outrigger.backup names, or restore the table. The node keeps trying to open it.";
+            "Fix the error shown in the outrigger.backup log, or restore the table. The node keeps trying to open it.";
 
     private final List<ClosedTables> own = new ArrayList<>();
 

@@ -19,7 +19,7 @@ public final class KeysCheck implements HealthCheck {
             CheckOptions.readiness().nonCritical().timeout(Duration.ofSeconds(15));
 
     private static final String ACTION = "Correct or remove the file with the private keys; that needs no restart."
-            + " The node makes backups, but cannot restore or rehearse an encrypted one.";
+            + " The node makes backups, but cannot restore or test an encrypted one.";
 
     private final List<String> notesOnRecipients;
     private final Optional<HostIdentities> identities;

@@ -191,7 +191,7 @@ final class LocationTrial {
         }
         return location instanceof FileLocation
                 ? "Mount the disk, or create the directory of the root: the node does not create it"
-                : "Look whether the store runs, and whether this node can reach it and has credentials";
+                : "Check whether the store is running, and whether this node can reach it and has credentials";
     }
 
     private synchronized boolean isNews(Finding finding) {
@@ -220,7 +220,7 @@ final class LocationTrial {
                 && last.flatMap(Finding::failure).isEmpty()) {
             return Optional.of(Finding.failed(
                     "it has not answered for " + MAX_DURATION.toSeconds() + " s",
-                    "Look whether the disk or store runs, and whether this node can reach it"));
+                    "Check whether the disk or store works, and whether this node can reach it"));
         }
         return last;
     }

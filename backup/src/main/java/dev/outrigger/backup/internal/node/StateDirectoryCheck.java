@@ -73,6 +73,6 @@ public final class StateDirectoryCheck implements HealthCheck {
         String others = plans.size() > 1 ? ", and " + (plans.size() - 1) + " more" : "";
         return HealthResult.unhealthy("a restore cannot continue, so tables may be missing. Its plan cannot be read: "
                         + plans.get(0) + others)
-                .withAction("Look whether a table is missing, and request the restore again. Then delete the plan");
+                .withAction("Check whether a table is missing, and request the restore again. Then delete the plan");
     }
 }

@@ -66,7 +66,10 @@ public final class FailedReadException extends StoreException {
         return true;
     }
 
-    /** Does the same without a comparison, for a writer: it sends the data again, which fails too if the whole store does. */
+    /**
+     * Repeats the read, and tells whether it fails each time. A writer needs no comparison with another request: it
+     * sends the data again, which fails too if the whole store does.
+     */
     public boolean persists() throws IOException {
         return persistsWhile(() -> true);
     }

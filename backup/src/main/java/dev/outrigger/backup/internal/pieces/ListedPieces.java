@@ -20,9 +20,12 @@ import java.util.Optional;
 /**
  * Learns from listings which pieces of one shard are unchanged. One request covers 1,000 pieces.
  *
- * <p>A run is listed when the first of its pieces is needed. Its names have a prefix of their own, so the cost does not depend on other shards
- * and tables, and no listing is older than the work on this shard. The entries are in a {@link Spool}, so the memory does not depend on their
- * number. Used by one thread.
+ * <p>A run is listed when the first of its pieces is needed. Its names have a prefix of their own, so the cost does not
+ * depend on other shards and tables, and no listing is older than the work on this shard. The entries are in a
+ * {@link Spool}, so the memory does not depend on their number. Used by one thread.
+ *
+ * <p>A listing does not confirm a piece of the classes GLACIER, DEEP_ARCHIVE and INTELLIGENT_TIERING. In a directory
+ * the writer asks for each piece, because each listing would read the whole directory.
  */
 final class ListedPieces implements Closeable {
 

@@ -131,7 +131,7 @@ public final class PieceList implements Closeable {
                 || !runs.contains(name.run())
                 || name.encrypted() != file.recipients().encrypt()) {
             throw new CorruptArchiveException("file: " + file.name() + " names " + name
-                    + " (expected: a piece of the series, the runs and the encryption in the manifest)");
+                    + " (expected: a piece of the series, the piece groups and the encryption in the manifest)");
         }
         return piece;
     }

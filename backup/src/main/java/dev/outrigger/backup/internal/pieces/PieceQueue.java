@@ -18,8 +18,12 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 
 /**
- * Opens the pieces of a list in order. From an object store, other threads fetch the next ones meanwhile. A piece for which no memory is left is
- * only opened, which still saves the reader a round trip. Used by one thread.
+ * Opens the pieces of a list in order. From an object store, other threads fetch the next ones meanwhile. A piece for
+ * which no memory is left is only opened, which still saves the reader a round trip. Used by one thread.
+ *
+ * <p>One GET per piece is enough, since the list has its length. If the response has another length, a HEAD and a
+ * second GET tell damage from a response that a proxy has cut. While the node writes a backup to a bucket, readers
+ * leave their memory to it.
  */
 final class PieceQueue implements Closeable {
 

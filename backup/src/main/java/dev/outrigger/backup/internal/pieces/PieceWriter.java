@@ -116,12 +116,12 @@ public final class PieceWriter implements Closeable {
             base.load(pieces, MAX_BASE_PIECES / Math.max(1, context.parallelShards()));
         } catch (CorruptArchiveException e) {
             check.addDamage(String.valueOf(e.getMessage()));
-            control.log("shard " + earlier.describe() + " is sent whole: " + e.getMessage());
+            control.log("shard " + earlier.describe() + " is sent in full: " + e.getMessage());
         } catch (StoreException e) {
             if (!e.isPermanent() && !(e instanceof FailedReadException failed && failed.persists())) {
                 throw e;
             }
-            control.log("shard " + earlier.describe() + " is sent whole, since "
+            control.log("shard " + earlier.describe() + " is sent in full, since "
                     + earlier.file().name() + " cannot be read: " + e.describe());
         }
     }

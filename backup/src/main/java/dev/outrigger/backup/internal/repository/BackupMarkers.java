@@ -78,7 +78,7 @@ public final class BackupMarkers {
     }
 
     /**
-     * Does the same for a deletion whose marker is written.
+     * Decides that a backup is deleted, after the marker of the deletion was written.
      *
      * @param restores of the backup, read after that
      */

@@ -195,7 +195,7 @@ public final class BackupRepository implements AutoCloseable {
     }
 
     /**
-     * Does the same for many files that are about to be read. The results have the order of the list.
+     * Returns length and version of many files that are about to be read. The results have the order of the list.
      *
      * @param parallelShards how many shards the node processes at once; up to 1, the calling thread sends one request after the other
      * @throws ArchivedObjectsException if some are archived; names them all
@@ -216,12 +216,12 @@ public final class BackupRepository implements AutoCloseable {
         return found.stream().map(status -> status.map(ObjectStatus::object)).toList();
     }
 
-    /** Does the same for files that may be archived. */
+    /** Returns length and version of many files that may be archived. */
     public List<Optional<StoredObject>> stat(List<ObjectName> names, int parallelShards) throws IOException {
         return lookUp(names, store::stat, parallelShards);
     }
 
-    /** Does the same, and tells until when the store protects each file. */
+    /** Returns length and version of many files, and tells until when the store protects each file. */
     public List<Optional<Protection>> protection(List<ObjectName> names, int parallelShards) throws IOException {
         return lookUp(names, store::protection, parallelShards);
     }
@@ -271,7 +271,7 @@ public final class BackupRepository implements AutoCloseable {
         store.forEach(object -> visit(object, visitor));
     }
 
-    /** Does the same for the files whose names begin with one of several prefixes. */
+    /** Lists the files of this library whose names begin with one of several prefixes. */
     public void forEach(List<String> prefixes, Visitor visitor) throws IOException {
         store.forEach(prefixes, object -> visit(object, visitor));
     }

@@ -75,13 +75,13 @@ public final class DataFiles {
     private String describeMissingKey(Recipients recipients) {
         Identities keys = identities(recipients);
         if (keys.fault().isPresent()) {
-            return keys.fault().get() + ". Until that is corrected, this node cannot restore or rehearse the backup,"
+            return keys.fault().get() + ". Until that is corrected, this node cannot restore or test the backup,"
                     + " which needs the private key of " + String.join(" or ", recipients.keys());
         }
         List<String> own = keys.recipients();
         return "identity: " + (own.isEmpty() ? "none" : "only that of " + String.join(", ", own))
                 + " (expected: the private key of " + String.join(" or ", recipients.keys())
-                + ", to which the backup is encrypted). This node cannot restore or rehearse it."
+                + ", to which the backup is encrypted). This node cannot restore or test it."
                 + " Give the node such a key in its backup-identity-file, which is identityFile() or decryptWith() in code"
                 + keys.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
     }

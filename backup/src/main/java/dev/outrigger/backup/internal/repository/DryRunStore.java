@@ -14,9 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A store that reads another one, and passes no write and no deletion on. The latest deleted objects look deleted, except in listings, so that a
- * file that both a manifest and a lock name is counted once. It remembers no more, since memory must not grow with the number of files. Safe
- * for use by many threads.
+ * A store that reads another one, and passes no write and no deletion on. The latest deleted objects look deleted,
+ * except in listings, so that a file that both a manifest and a lock name is counted once. It remembers no more, since
+ * memory must not grow with the number of files. Safe for use by many threads.
+ *
+ * <p>It keeps no tombstones, since they could fill the memory. A dry cleanup does not remove old markers first, so the
+ * marker of a finished restore still protects its backup.
  */
 final class DryRunStore extends ReadingStore {
 

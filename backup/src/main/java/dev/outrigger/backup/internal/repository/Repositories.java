@@ -131,7 +131,7 @@ public final class Repositories implements BackupRepository.Opener {
         return capabilities;
     }
 
-    /** Does the same by a new probe. Until that has succeeded, jobs probe too. */
+    /** Probes a store again, and returns its capabilities. Until this probe has succeeded, jobs probe too. */
     public StoreCapabilities probeAgain(BackupRepository repository) throws IOException, RejectedRequestException {
         knownCapabilities.remove(repository.location());
         return capabilities(repository);

@@ -63,8 +63,9 @@ public final class StoredManifests {
     }
 
     /**
-     * Does the same for work on many backups, which must not fail for ever because of one of them. A manifest that exists also counts as
-     * malformed if the store does not return it, for example since it has a bad sector or another owner, or was moved to an archive.
+     * Reads a manifest or tombstone for work on many backups, which must not fail for ever because of one of them. A
+     * manifest that exists also counts as malformed if the store does not return it, for example since it has a bad
+     * sector or another owner, or was moved to an archive.
      */
     public Optional<Manifest> readOrMalformed(BackupId id) throws IOException, BadManifestException {
         try {
@@ -111,7 +112,7 @@ public final class StoredManifests {
         }
     }
 
-    /** Does the same for an id as the client knows it. */
+    /** Returns the manifest of the latest backup with an id as the client knows it. */
     public Manifest requireLatest(BackupId clientId) throws IOException, RejectedRequestException {
         return requireBackup(latest(clientId));
     }

@@ -116,7 +116,7 @@ public final class RestorePlans {
         return update(restore, plan -> plan.aborted(reason));
     }
 
-    /** Does the same for a restore that somebody has canceled. */
+    /** Settles all tables of a canceled restore that are not live. Live tables stay live. */
     public Optional<RestorePlan> cancel(RestoreId restore) throws IOException {
         return abort(restore, "canceled");
     }

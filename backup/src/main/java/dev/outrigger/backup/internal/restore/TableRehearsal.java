@@ -74,7 +74,7 @@ public final class TableRehearsal {
             throw failed(String.valueOf(e.getMessage()));
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.warn("Rehearsal {}: table {} could not be restored beside the live tables", id, table.name(), e);
+            LOG.warn("Test restore {}: table {} could not be restored beside the live tables", id, table.name(), e);
             throw failed(
                     TableException.describe(e, "it could not be restored beside the live tables; the log has more"));
         } finally {
@@ -110,7 +110,7 @@ public final class TableRehearsal {
                 Optional<String> fingerprint = Optional.ofNullable(found.get(shard.id()));
                 if (!fingerprint.equals(shard.fingerprint())) {
                     LOG.warn(
-                            "Rehearsal {}: shard {} of table {} has the fingerprint {} (expected: {})",
+                            "Test restore {}: shard {} of table {} has the fingerprint {} (expected: {})",
                             id,
                             shard.id(),
                             source.name(),
@@ -130,7 +130,7 @@ public final class TableRehearsal {
         try {
             context.target().abort(id, table);
         } catch (Exception e) {
-            LOG.warn("Rehearsal {}: files of table {} are left until the next start", id, table, e);
+            LOG.warn("Test restore {}: files of table {} are left until the next start", id, table, e);
         }
     }
 }

@@ -19,7 +19,7 @@ public record BackupPolicies(List<BackupPolicy> policies, boolean paused) {
 
     /** Tells people of the pause. */
     public static final String PAUSED =
-            "backups are paused by the setting backup-paused: nothing scheduled runs, and no rule deletes";
+            "backups are paused by the setting backup-paused: nothing scheduled runs, and no retention rule deletes";
 
     /** @throws IllegalArgumentException if a location has two policies, or a retention rule is malformed */
     public BackupPolicies {

@@ -46,7 +46,7 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone) {
             PeriodWalk walk = new PeriodWalk(unit, unit.countIn(periods));
             Map<BackupId, String> kept = new HashMap<>(walk.kept(newestFirst, requested));
             walk.kept(newestFirst, stored)
-                    .forEach((id, reason) -> kept.putIfAbsent(id, reason + " by the clock of the storage"));
+                    .forEach((id, reason) -> kept.putIfAbsent(id, reason + " by the clock of the store"));
             kept.forEach((id, reason) ->
                     reasons.merge(id, unit.label() + ": " + reason, (first, next) -> first + ", " + next));
         }

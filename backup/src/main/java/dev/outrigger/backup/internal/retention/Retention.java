@@ -116,7 +116,7 @@ public final class Retention {
     }
 
     private static String withoutRule(Optional<RuleName> rule) {
-        return rule.map(name -> "this node has no rule " + name).orElse("no rule applies to it");
+        return rule.map(name -> "this node has no retention rule " + name).orElse("no retention rule applies to it");
     }
 
     private static Map<BackupId, String> periods(RetentionRule rule, List<WriterBackup> newestFirst) {
@@ -136,7 +136,7 @@ public final class Retention {
                             .orElse(""));
         }
         if (newerGood < rule.newerBackups()) {
-            return new Keep("newer good backups of rule " + rule.name() + ": " + newerGood + " (expected: >= "
+            return new Keep("newer good backups of retention rule " + rule.name() + ": " + newerGood + " (expected: >= "
                     + rule.newerBackups() + ")");
         }
         return lastCopy.<RetentionDecision>map(Keep::new).orElseGet(() -> new Delete(rule));

@@ -28,7 +28,8 @@ public sealed interface RetentionDecision {
 
         @Override
         public String description() {
-            return (rule.paused() ? "stays while backups are paused; then rule " : "rule ") + rule.name()
+            return (rule.paused() ? "stays while backups are paused; then retention rule " : "retention rule ")
+                    + rule.name()
                     + " may delete it"
                     + rule.minAge().map(age -> " at an age of " + age).orElse("");
         }

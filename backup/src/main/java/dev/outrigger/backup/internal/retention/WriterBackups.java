@@ -146,7 +146,8 @@ public final class WriterBackups {
     }
 
     /**
-     * Tells people when a rule may delete each backup. Reads no manifest, so no deletion may decide from this.
+     * Tells people when a rule may delete each backup. Reads no manifest, so no deletion may decide from this. The list
+     * of backups caches the store's time of a manifest by its ETag, so it can use an old date until a restart.
      *
      * @param entries the index of the writer
      * @param knownResults of verifications

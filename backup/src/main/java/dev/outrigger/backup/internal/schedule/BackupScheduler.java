@@ -115,7 +115,7 @@ public class BackupScheduler implements TaskHandler {
         boolean ahead = !last.isBefore(now.plus(MAX_SETBACK));
         if (ahead) {
             LOG.warn(
-                    "The last run of '{}' was at {}, which is in the future: a clock is or was wrong. It runs now",
+                    "The scheduled job '{}' last ran at {}, which is in the future: a clock is or was wrong. It runs now",
                     job.encode(),
                     last);
         }
@@ -130,7 +130,7 @@ public class BackupScheduler implements TaskHandler {
         }
     }
 
-    private Optional<Timing> timing(ScheduledJob job) {
+    private Optional<JobTimetable> timing(ScheduledJob job) {
         return planner.timing(
                 job.kind().makesBackup() ? new ScheduledJob(ScheduledJob.Kind.BACKUP, job.location()) : job);
     }
@@ -138,9 +138,9 @@ public class BackupScheduler implements TaskHandler {
     @Override
     public final TaskResult run(TaskContext context) throws TaskFailure {
         PlannedRun run = PlannedRun.of(context.task())
-                .orElseThrow(() -> TaskFailure.terminal("this is nothing that is done by the clock"));
+                .orElseThrow(() -> TaskFailure.terminal("this kind of scheduled job is unknown"));
         ScheduledJob job = run.job();
-        Optional<Timing> timing = timing(job);
+        Optional<JobTimetable> timing = timing(job);
         if (policies.paused() && EndedBackup.isRetriedRun(context.task())) {
             throw TaskFailure.terminal(BackupPolicies.PAUSED);
         }
@@ -159,7 +159,7 @@ public class BackupScheduler implements TaskHandler {
     }
 
     /** Plans the next run, whatever the result of this one, and tells whether this run may start. */
-    private boolean mayRun(TaskContext context, PlannedRun run, Timing timing) throws TaskFailure {
+    private boolean mayRun(TaskContext context, PlannedRun run, JobTimetable timing) throws TaskFailure {
         Instant now = clock.instant();
         Schedule schedule = timing.schedule();
         if (schedule.followsWallClock() && now.isBefore(run.planned())) {
@@ -247,7 +247,7 @@ public class BackupScheduler implements TaskHandler {
                 .flatMap(run -> planner.timing(run.job()).flatMap(timing -> whyLate(backup, run, timing)));
     }
 
-    private Optional<String> whyLate(Task backup, PlannedRun run, Timing timing) {
+    private Optional<String> whyLate(Task backup, PlannedRun run, JobTimetable timing) {
         // A job that waits until a later planned time serves that one, whose own run is skipped.
         Instant now = clock.instant();
         return timing.whyLate(timing.schedule().latest(run.planned(), now), now)

@@ -65,7 +65,7 @@ public final class LatestBackups {
 
     private final List<String> scheduled;
     private final boolean paused;
-    private final Map<ScheduledJob, Timing> timings;
+    private final Map<ScheduledJob, JobTimetable> timings;
     private final InstantSource clock;
     private final Supplier<Collection<Task>> jobs;
 
@@ -79,7 +79,7 @@ public final class LatestBackups {
                 .map(policy -> Location.parse(policy.location()).toString())
                 .toList();
         this.paused = policies.paused();
-        this.timings = Timing.of(policies);
+        this.timings = JobTimetable.of(policies);
         this.clock = clock;
         this.jobs = jobs;
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
  *   {"version":2,"job":"backup s3://bucket/kv","schedule":"at 02:00 (UTC) + 10m","after":"…","planned_at":"…"}
  * </pre>
  *
- * @param schedule the {@linkplain Timing#signature signature} of the schedule that has planned the run; empty in version 1
+ * @param schedule the {@linkplain JobTimetable#signature signature} of the schedule that has planned the run; empty in version 1
  * @param after the planned time of the run before, or the time at which the schedule has begun
  * @param planned the time of this run, without its random delay
  */

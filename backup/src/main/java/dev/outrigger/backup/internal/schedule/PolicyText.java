@@ -24,11 +24,11 @@ final class PolicyText {
         ScheduledJob.Kind.SCRUB.scheduleIn(policy).ifPresent(schedule -> parts.add("verifies " + schedule.describe()));
         ScheduledJob.Kind.PROVE
                 .scheduleIn(policy)
-                .ifPresent(schedule -> parts.add("rehearses a restore " + schedule.describe()));
+                .ifPresent(schedule -> parts.add("runs a test restore " + schedule.describe()));
         policy.times()
                 .latestDelay()
                 .ifPresent(
-                        limit -> parts.add("leaves out a run that is more than " + DurationText.of(limit) + " late"));
+                        limit -> parts.add("leaves out a job that is more than " + DurationText.of(limit) + " late"));
         return "The policy of " + policy.location() + " " + String.join(", ", parts) + ", and keeps " + kept(policy);
     }
 

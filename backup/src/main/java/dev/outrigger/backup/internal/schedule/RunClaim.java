@@ -25,7 +25,7 @@ public record RunClaim(
             return true;
         }
         LOG.warn(
-                "The last run of '{}' in the cluster was at {}, which is in the future: the clock of a member is or was wrong",
+                "The scheduled job '{}' last ran in the cluster at {}, which is in the future: the clock of a member is or was wrong",
                 job.encode(),
                 last);
         // If this member has known of that run for a whole interval, the next one is due whatever the clocks show.

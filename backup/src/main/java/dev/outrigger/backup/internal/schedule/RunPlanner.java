@@ -23,17 +23,17 @@ import java.util.stream.Stream;
  */
 final class RunPlanner {
 
-    private final Map<ScheduledJob, Timing> timings;
+    private final Map<ScheduledJob, JobTimetable> timings;
     private final TaskQueue queue;
     private final RandomGenerator random = new SecureRandom();
 
     RunPlanner(BackupPolicies policies, TaskQueue queue) {
-        this.timings = policies.paused() ? Map.of() : Timing.of(policies);
+        this.timings = policies.paused() ? Map.of() : JobTimetable.of(policies);
         this.queue = queue;
     }
 
     /** Returns when a job runs; empty if it has no schedule, or is paused. */
-    Optional<Timing> timing(ScheduledJob job) {
+    Optional<JobTimetable> timing(ScheduledJob job) {
         return Optional.ofNullable(timings.get(job));
     }
 
@@ -45,7 +45,7 @@ final class RunPlanner {
             if (run.isPresent() && !run.get().job().kind().isRecurring()) {
                 continue;
             }
-            Optional<Timing> timing = run.flatMap(known -> timing(known.job()));
+            Optional<JobTimetable> timing = run.flatMap(known -> timing(known.job()));
             // A job has two tasks if the process has died while it replaced one.
             if (timing.isEmpty() || !seen.add(run.get().job())) {
                 cancel(task);
@@ -66,7 +66,7 @@ final class RunPlanner {
         });
     }
 
-    private void update(Task task, PlannedRun run, Timing timing) {
+    private void update(Task task, PlannedRun run, JobTimetable timing) {
         Instant now = queue.now();
         Schedule schedule = timing.schedule();
         if (BackupScheduler.isFarAhead(run.after(), run.job(), now)) {
@@ -92,7 +92,7 @@ final class RunPlanner {
     }
 
     /** A record of version 1 does not name its schedule, which was an interval. It fits if it is due one interval after it was made. */
-    private static boolean isPlannedBy(Timing timing, PlannedRun run) {
+    private static boolean isPlannedBy(JobTimetable timing, PlannedRun run) {
         if (!run.schedule().isEmpty() || timing.schedule().followsWallClock()) {
             return run.schedule().equals(timing.signature());
         }
@@ -102,7 +102,7 @@ final class RunPlanner {
     }
 
     /** @param skipsCanceled whether the time of a canceled run stays left out. After a pause it does not */
-    private void planIfMissing(ScheduledJob job, Timing timing, boolean skipsCanceled) {
+    private void planIfMissing(ScheduledJob job, JobTimetable timing, boolean skipsCanceled) {
         if (queue.tasks(BackupScheduler.TYPE).anyMatch(task -> !task.state().isFinal() && isOf(job, task))) {
             return;
         }
@@ -128,7 +128,7 @@ final class RunPlanner {
     }
 
     /** Plans the run that follows a planned time, unless a run of the job waits already. */
-    synchronized void planAfter(ScheduledJob job, Timing timing, Instant last) {
+    synchronized void planAfter(ScheduledJob job, JobTimetable timing, Instant last) {
         if (waiting(job).isEmpty()) {
             // An interval does not wait for the clock of a member that is ahead.
             Instant now = queue.now();
@@ -139,17 +139,17 @@ final class RunPlanner {
     }
 
     /** Lets a run wait again whose time has not come, since the clock was set back. */
-    synchronized void planAgain(PlannedRun run, Timing timing) {
+    synchronized void planAgain(PlannedRun run, JobTimetable timing) {
         if (waiting(run.job()).isEmpty()) {
             plan(run.job(), timing, run.after(), run.planned());
         }
     }
 
-    private void plan(ScheduledJob job, Timing timing, Instant after, Instant planned) {
+    private void plan(ScheduledJob job, JobTimetable timing, Instant after, Instant planned) {
         queue.enqueue(request(job, timing, after, planned).due(timing.due(planned, random)));
     }
 
-    private static TaskRequest request(ScheduledJob job, Timing timing, Instant after, Instant planned) {
+    private static TaskRequest request(ScheduledJob job, JobTimetable timing, Instant after, Instant planned) {
         return TaskRequest.of(BackupScheduler.TYPE, new PlannedRun(job, timing.signature(), after, planned).encode());
     }
 

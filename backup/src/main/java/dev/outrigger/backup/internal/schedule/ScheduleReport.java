@@ -24,13 +24,13 @@ public final class ScheduleReport {
     private static final Duration GRACE = Duration.ofDays(1);
 
     private final BackupPolicies policies;
-    private final Map<ScheduledJob, Timing> timings;
+    private final Map<ScheduledJob, JobTimetable> timings;
     private final RunPlanner planner;
     private final InstantSource clock;
 
     ScheduleReport(BackupPolicies policies, RunPlanner planner, InstantSource clock) {
         this.policies = policies;
-        this.timings = Timing.of(policies);
+        this.timings = JobTimetable.of(policies);
         this.planner = planner;
         this.clock = clock;
     }
@@ -84,7 +84,7 @@ public final class ScheduleReport {
         return MetricFamily.ofEach(
                 MetricType.GAUGE,
                 name,
-                "Planned time of the last scheduled run that has had a day to succeed, by type of job.",
+                "Planned time of the last scheduled job that has had a day to succeed, by type of job.",
                 () -> kinds,
                 kind -> Labels.of("type", kind.label()),
                 this::expectedSince);

@@ -56,7 +56,10 @@ public final class Series {
         visit(members().stream().map(SeriesFile.Member::id).toList(), manifests, visitor);
     }
 
-    /** Does the same if member files may be lost, and so reads all manifests of the series' writer. */
+    /**
+     * Visits the backups of the series even if member files are lost. To find them, it reads all manifests of the
+     * series' writer.
+     */
     public void searchBackups(WriterName writer, Visitor visitor) throws IOException {
         Set<BackupId> ids = new LinkedHashSet<>();
 

@@ -76,7 +76,7 @@ public final class SeriesChoice {
         }
         Optional<SeriesId> series = newest.flatMap(Manifest::series);
         if (series.isEmpty()) {
-            return begin("there is no incremental backup of rule " + rule + " to continue");
+            return begin("there is no incremental backup of retention rule " + rule + " to continue");
         }
         Optional<String> reason = whyEnded(series.get(), newest.orElseThrow(), length);
         return continueUnless(series.get(), reason.isPresent() ? reason : whyUnsafe(series.get()));
@@ -139,7 +139,7 @@ public final class SeriesChoice {
         }
         Optional<ObjectStore.Protection> member = repository.pieces().find(new SeriesFile.Member(series, newest.id()));
         if (member.isEmpty()) {
-            return Optional.of("has lost a member file");
+            return Optional.of("has lost a membership file");
         }
         Optional<Expiry> expiry = member.get().expiry();
         if (expiry.isPresent()) {
@@ -156,7 +156,7 @@ public final class SeriesChoice {
                         .orElse("a lifecycle rule without an id")
                 + " deletes files of the last backup"
                 + expiry.date().map(date -> " on " + date).orElse("")
-                + ", so backups share no pieces. Let rules expire only noncurrent versions, and the retention policy"
+                + ", so backups share no pieces. Let lifecycle rules expire only noncurrent versions, and let the retention rule"
                 + " delete backups. Ceph also announces rules for noncurrent versions: if no rule of the bucket"
                 + " expires current objects, "
                 + (expiry.rule().isPresent() ? "" : "give the rule an id and ")

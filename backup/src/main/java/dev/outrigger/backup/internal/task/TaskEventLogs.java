@@ -161,7 +161,7 @@ final class TaskEventLogs {
             try {
                 return listener.onEvent(event);
             } catch (RuntimeException | Error e) { // Foreign code: it must not affect the task or other listeners.
-                LOG.warn("A listener of a task failed and was removed", e);
+                LOG.warn("A listener of a job failed and was removed", e);
                 return false;
             }
         }
@@ -178,7 +178,7 @@ final class TaskEventLogs {
             try {
                 listener.onEnd();
             } catch (RuntimeException | Error e) { // Foreign code, as above.
-                LOG.warn("A listener of a task failed at the end of its events", e);
+                LOG.warn("A listener of a job failed at the end of its events", e);
             }
         }
 

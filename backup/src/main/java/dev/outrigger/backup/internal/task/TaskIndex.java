@@ -169,7 +169,9 @@ final class TaskIndex {
                 eventLogs.remove(task.id());
             }
         } catch (TaskStoreException e) {
-            LOG.warn("An ended task could not be removed; tried again when the next task ends", e);
+            LOG.warn(
+                    "The record of a finished job could not be removed; the node tries again when the next job ends",
+                    e);
         }
     }
 

@@ -137,7 +137,7 @@ public final class TaskQueue implements AutoCloseable {
         }
         if (index.counts().getOrDefault(TaskState.PENDING, 0) >= maxPending) {
             throw new TaskRefusedException(
-                    Reason.FULL, "pending tasks: " + maxPending + " (expected: fewer, before another)");
+                    Reason.FULL, "pending jobs: " + maxPending + " (expected: fewer, before another)");
         }
     }
 

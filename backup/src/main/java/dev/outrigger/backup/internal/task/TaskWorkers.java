@@ -31,7 +31,7 @@ final class TaskWorkers {
     /** The error of a task that was running at each crash of the process: it may be the cause, so it is not started again. */
     private static final String PROCESS_DIED = "The process ended during each of its attempts";
 
-    private static final String NO_HANDLER = "No handler for this type of task";
+    private static final String NO_HANDLER = "No handler for this type of job";
 
     private static final Comparator<Task> ORDER =
             Comparator.comparingInt(Task::priority).thenComparing(Task::due).thenComparing(Task::id);
@@ -139,7 +139,10 @@ final class TaskWorkers {
             claimed = index.update(
                     task.id(), current -> isClaimable(current) ? Optional.of(claim(current, now)) : Optional.empty());
         } catch (TaskStoreException e) {
-            LOG.error("No task can be started, since the store is not writable; tried again in {}", FAILURE_DELAY, e);
+            LOG.error(
+                    "No job can be started, since the state directory is not writable; the node tries again in {}",
+                    FAILURE_DELAY,
+                    e);
             index.dueTimes().pause(FAILURE_DELAY);
             return;
         } catch (UnknownTaskException e) {
@@ -230,7 +233,7 @@ final class TaskWorkers {
                     .with("type", task.type())
                     .with("state", task.state().label())
                     .with("attempts", task.attempts())
-                    .log("Task " + task.id() + " ended: " + task.state().label());
+                    .log("Job " + task.id() + " ended: " + task.state().label());
         }
     }
 

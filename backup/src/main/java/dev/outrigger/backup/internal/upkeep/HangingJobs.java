@@ -42,7 +42,7 @@ final class HangingJobs {
                 if (nanoTime - since >= MAX_STANDSTILL.toNanos()) {
                     found.add(new Stoppage(
                             kind.name() + " at " + kind.location() + " has made no progress for a day",
-                            "Look whether the disk or store hangs, or the host pauses job " + job.id()
+                            "Check whether the disk or store hangs, or the host pauses job " + job.id()
                                     + ". A restart of the node begins that job again"));
                 }
             }

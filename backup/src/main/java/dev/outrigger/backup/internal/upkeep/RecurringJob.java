@@ -58,7 +58,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
             Optional<Schedule> rehearsals = ScheduledJob.Kind.PROVE.scheduleIn(policy);
             if (rehearsals.isPresent()) {
                 all.add(new RecurringJob(
-                        RehearsalTask.TYPE, "the scheduled rehearsal", at, SCHEDULED_FAILURES, rehearsals));
+                        RehearsalTask.TYPE, "the scheduled test restore", at, SCHEDULED_FAILURES, rehearsals));
             }
         }
         return all;
@@ -105,7 +105,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
                 name + " at " + location + " has failed each time on this node since "
                         + since.truncatedTo(ChronoUnit.SECONDS) + ": "
                         + newest.lastError().orElse("the log has the reason"),
-                "Repair the cause. Then send POST /jobs/" + newest.id() + "/retry, or wait for the next run"));
+                "Repair the cause. Then send POST /jobs/" + newest.id()
+                        + "/retry, or wait for the next scheduled job"));
     }
 
     /** Returns the jobs whose records must stay: a weekly job would leave the history between two runs. */

@@ -102,8 +102,8 @@ public final class Scrub {
     }
 
     /**
-     * Does the same after earlier attempts, and takes over the results of the time between two instants. Otherwise a job that waits for one file
-     * would read the whole location every few minutes.
+     * Continues to verify the backups after earlier attempts, and takes over the results of the time between two
+     * instants. Otherwise a job that waits for one file would read the whole location every few minutes.
      */
     public Result resume(Instant from, Instant until) throws IOException {
         Map<BackupId, VerificationName> valid = new HashMap<>();

@@ -48,7 +48,7 @@ final class TemporaryFile implements Closeable {
         return create(directory, name, () -> {});
     }
 
-    /** Does the same for a test, which acts when the file has both names. */
+    /** Creates the file for a test, which acts when the file has both names. */
     static TemporaryFile create(Path directory, ObjectName name, Runnable afterLink) throws IOException {
         Path path = directory.resolve(nameFor(name.value()));
         FileChannel channel = FileModes.inShared(directory).withReadOnlyFiles().createFile(path);

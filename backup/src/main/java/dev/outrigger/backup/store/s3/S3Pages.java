@@ -71,7 +71,7 @@ final class S3Pages {
         return nextPage().contents();
     }
 
-    /** Does the same, and returns the prefixes of that page instead of its objects. */
+    /** Requests the next page, and returns the prefixes of that page instead of its objects. */
     List<String> nextPrefixes() throws IOException {
         return nextPage().commonPrefixes().stream().map(CommonPrefix::prefix).toList();
     }

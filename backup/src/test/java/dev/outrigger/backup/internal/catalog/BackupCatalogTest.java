@@ -338,7 +338,7 @@ class BackupCatalogTest {
         assertThat(listed)
                 .isEqualTo(Retention.describe(rule, stored.read(), "DELETE /replacement"))
                 .containsEntry(new BackupId("b2"), "stays: it has the last good copy of table users")
-                .containsEntry(new BackupId("b3"), "rule default may delete it");
+                .containsEntry(new BackupId("b3"), "retention rule default may delete it");
     }
 
     @Test

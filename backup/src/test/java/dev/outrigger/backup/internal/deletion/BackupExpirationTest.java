@@ -79,7 +79,7 @@ class BackupExpirationTest {
                 .singleElement()
                 .asString()
                 .startsWith(
-                        "no rule deletes a backup now, since those of writer node-1 cannot all be read: backup b2: ");
+                        "no retention rule deletes a backup now, since the backups of writer node-1 cannot all be read: backup b2: ");
     }
 
     @Test

@@ -130,8 +130,9 @@ final class SampleDocuments {
                 new Malformed("\"shard_count\":2", "\"shard_count\":3", "table users/2 contradicts itself"),
                 new Malformed("\"status\":\"completed\"", "\"status\":\"failed\"", "table users/2 contradicts itself"),
                 new Malformed("\"status\":\"completed\"", "\"status\":\"odd\"", "table users/2 contradicts itself"),
-                new Malformed("\"error\":null", "\"error\":\"why\"", "table users/2: neither whole nor failed"),
-                new Malformed("\"metadata\":{", "\"metadata\":null,\"x\":{", "table users/2: neither whole nor failed"),
+                new Malformed("\"error\":null", "\"error\":\"why\"", "table users/2: neither complete nor failed"),
+                new Malformed(
+                        "\"metadata\":{", "\"metadata\":null,\"x\":{", "table users/2: neither complete nor failed"),
                 new Malformed("\"shards\":[{", "\"fewer\":[{", "shards: missing (expected: an array of objects)"),
                 new Malformed("\"sha256\":\"" + A, "\"sha256\":\"A" + A.substring(1), "sha256: 'Aaaa"),
                 new Malformed("\"sha256\":\"" + A, "\"sha256\":\"a" + A, "64 hexadecimal digits"),

@@ -59,11 +59,11 @@ class CalendarExpirationTest {
 
         assertThat(listed)
                 .containsExactly(
-                        entry("b1", "rule default may delete it"),
+                        entry("b1", "retention rule default may delete it"),
                         entry("b2", "stays: daily: 2026-01-02"),
                         entry("b3", "stays: daily: 2026-01-02"),
-                        entry("b4", "rule default may delete it"),
-                        entry("b5", "stays: daily: 2026-01-03 by the clock of the storage"),
+                        entry("b4", "retention rule default may delete it"),
+                        entry("b5", "stays: daily: 2026-01-03 by the clock of the store"),
                         entry("b6", "stays: daily: 2026-01-03"),
                         entry("b7", "stays: daily: 2026-01-04"));
         for (Map.Entry<String, String> each : listed.entrySet()) {

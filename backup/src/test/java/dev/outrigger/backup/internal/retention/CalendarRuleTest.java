@@ -92,12 +92,12 @@ class CalendarRuleTest {
         assertThat(kept(policy, parse("1 2 29 30/31abc 31 32 33")))
                 .containsExactly(
                         entry(1L, "yearly: the oldest backup until 2 years have one"),
-                        entry(3L, "monthly: 2026-11 by the clock of the storage"),
+                        entry(3L, "monthly: 2026-11 by the clock of the store"),
                         entry(
                                 4L,
                                 "weekly: 2026-W49, monthly: 2026-11, yearly: 2026; it has the last good copy of table c."
                                         + " Newer backups do not have table c. If it was dropped on purpose: PUT /dropped-tables/c"),
-                        entry(6L, "newer good backups of rule default: 1 (expected: >= 2)"),
+                        entry(6L, "newer good backups of retention rule default: 1 (expected: >= 2)"),
                         entry(7L, "daily: 2026-12-03, weekly: 2026-W49, monthly: 2026-12, yearly: 2026"));
     }
 

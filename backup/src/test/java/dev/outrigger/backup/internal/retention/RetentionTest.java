@@ -104,7 +104,7 @@ class RetentionTest {
                 "2    | ab ab a a        | 1         | not even with the same rule",
                 "2    | ab ab a a a      | 1 3       | a table that is missing from later backups is lost",
                 "1    | ab a? b?         | ''        | backups without a rule do not count for a rule",
-                "1    | ab ab? ab        | 1         | and no rule deletes them",
+                "1    | ab ab? ab        | 1         | and no retention rule deletes them",
                 "1    | ab# ab# ab ab    | 3         | nor those of another rule",
                 "1    | ab ab! ab!       | ''        | damaged backups do not count",
                 "1    | ab ab! ab        | 1 2       | and can be deleted",
@@ -150,9 +150,9 @@ class RetentionTest {
         assertThat(Retention.decide(Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"), "DELETE /replacement")
                         .values())
                 .containsExactly(
-                        new Keep("newer good backups of rule default: 0 (expected: >= 1)"),
-                        new Keep("this node has no rule other"),
-                        new Keep("no rule applies to it"),
+                        new Keep("newer good backups of retention rule default: 0 (expected: >= 1)"),
+                        new Keep("this node has no retention rule other"),
+                        new Keep("no retention rule applies to it"),
                         new Delete(keepLast(1)),
                         new Delete(keepLast(1)),
                         new Keep("it has the last verified copy of table a. Newer backups do not have table b."

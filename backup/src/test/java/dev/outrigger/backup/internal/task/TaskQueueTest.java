@@ -226,7 +226,7 @@ class TaskQueueTest {
         manual.tick();
 
         assertThat(manual.current(strange).state()).isEqualTo(TaskState.FAILED);
-        assertThat(manual.current(strange).lastError()).hasValue("No handler for this type of task");
+        assertThat(manual.current(strange).lastError()).hasValue("No handler for this type of job");
         assertThat(manual.handledPayloads()).containsExactly("known");
         assertThat(manual.queue().stats().failed()).containsEntry("unknown", 1L);
     }
@@ -332,7 +332,7 @@ class TaskQueueTest {
         assertThatThrownBy(() -> manual.enqueue("note", "3"))
                 .isInstanceOfSatisfying(
                         TaskRefusedException.class, e -> assertThat(e.reason()).isEqualTo(Reason.FULL))
-                .hasMessage("pending tasks: 2 (expected: fewer, before another)");
+                .hasMessage("pending jobs: 2 (expected: fewer, before another)");
         manual.queue().cancel(second.id());
         Task third = manual.enqueue("note", "3");
         assertThatThrownBy(() -> manual.queue().retry(second.id())).isInstanceOf(TaskRefusedException.class);

@@ -43,8 +43,8 @@ public final class BackupTool {
             names = KeyArguments.SIGNING_KEY,
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Checks signatures with the key in this file. Each byte counts, also a line end."
-                    + " Repeat it for earlier keys. The file - is the standard input.")
+            description =
+                    "Checks signatures with the key in this file. Every byte is part of the key, even a final line break. Repeat the option for earlier keys. The file - is the standard input.")
     void addKeyFiles(List<String> files) {
         keyFiles.addAll(files);
     }

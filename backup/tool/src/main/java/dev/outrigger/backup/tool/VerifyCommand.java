@@ -47,7 +47,8 @@ final class VerifyCommand extends LocationCommand {
                         ? ". Every byte was read, and all lengths and checksums are right."
                         : ". Only the lengths and hashes of the encrypted files were checked."));
         if (recordedAsDamaged) {
-            output.note("A node has found it damaged earlier. It is listed so until a node verifies it again.");
+            output.note(
+                    "A node found damage in this backup earlier. The backup is listed as damaged until a node verifies it again.");
         }
     }
 }

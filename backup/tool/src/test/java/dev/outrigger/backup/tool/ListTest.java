@@ -38,7 +38,7 @@ class ListTest extends ToolTestBase {
                 """);
         assertThat(run("show backups rotten").succeeded().out()).contains("Node node-2 has found x.tar.zst missing.");
         assertThat(run("verify backups rotten").succeeded().out())
-                .contains("is intact", "has found it damaged earlier");
+                .contains("is intact", "found damage in this backup earlier");
     }
 
     @Test

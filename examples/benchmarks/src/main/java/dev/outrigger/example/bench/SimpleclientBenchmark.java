@@ -81,7 +81,7 @@ public class SimpleclientBenchmark {
         }
     }
 
-    /** Does the same with {@code TextFormat} of simpleclient. */
+    /** Collects and renders the registry once with {@code TextFormat} of simpleclient. */
     @Benchmark
     public int textFormat() throws IOException {
         buffer.reset();

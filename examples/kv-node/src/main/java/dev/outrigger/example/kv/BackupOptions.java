@@ -132,7 +132,7 @@ public record BackupOptions(
         OptionalInt length = line.numberBetween("--backup-incremental", MIN_SERIES, MAX_SERIES);
         if (length.isPresent() && interval.isZero()) {
             throw new UsageException("--backup-incremental: without a schedule (expected: --backup-minutes too,"
-                    + " since only the backups of its rule are incremental)");
+                    + " since only the backups of its retention rule are incremental)");
         }
         return length;
     }

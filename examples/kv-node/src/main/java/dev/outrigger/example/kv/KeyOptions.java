@@ -76,7 +76,7 @@ public record KeyOptions(
         }
         if (rehearses && !recipients.isEmpty() && !decrypts) {
             throw new UsageException("--prove-minutes: without a private key (expected: " + IDENTITY
-                    + " too, since a rehearsal decrypts the backup)");
+                    + " too, since a test restore decrypts the backup)");
         }
         return keys;
     }

@@ -44,7 +44,7 @@ public record Options(
               --token-file FILE     file with one token, or with lines of "name read|write token"; read again when it changes
               --tls-cert FILE       TLS certificate of the sidecar (PEM); read again when it changes
               --tls-key FILE        private key of the certificate
-              --tls-client-ca FILE  authorities whose client certificates allow to read; probes need no certificate
+              --tls-client-ca FILE  authorities whose client certificates grant read access; probes need no certificate
               --allow RANGES        addresses that may call the sidecar, such as 127.0.0.1,10.0.0.0/8 (default: all)
               --keystore-password-file FILE
                                     password of the keystore DIR/secrets.keystore, whose secrets can be set through the
@@ -55,15 +55,15 @@ public record Options(
               --backup-keep N       how many of these backups to keep (default: 14)
               --backup-incremental N
                                     these backups store only what has changed, in series of N, 2 to 100; keep more
-                                    than N (default: each backup is whole)
-              --prove-minutes N     restore the newest backup every N minutes on trial, beside the data (default: 0, never)
+                                    than N (default: full backups)
+              --prove-minutes N     run a test restore of the newest backup every N minutes (default: 0, never)
               --backup-signing-key-file FILE
                                     key that signs backups; only those with its signature are restored (default: none)
               --backup-accept-signing-key-file FILE
                                     earlier signing key, whose backups are still restored; may be given several times
               --backup-accept-unsigned
                                     also restore backups from before the first signing key
-              --backup-allow-clear  back up without recipients although earlier backups are encrypted
+              --backup-allow-clear  back up unencrypted even if earlier backups are encrypted
               --backup-recipient KEY
                                     public key age1... to which backups are encrypted;
                                     may be given several times; needs a signing key (default: no encryption)

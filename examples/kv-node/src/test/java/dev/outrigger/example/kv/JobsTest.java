@@ -155,24 +155,24 @@ final class JobsTest {
         await().until(() -> state(done).isFinal() && state(strange).isFinal());
         await().untilAsserted(
                         () -> assertThat(call("GET", "/metrics", READER).body()).contains("""
-                # HELP outrigger_tasks Tasks, by state.
+                # HELP outrigger_tasks Jobs, by state.
                 # TYPE outrigger_tasks gauge
                 outrigger_tasks{state="pending"} 0
                 outrigger_tasks{state="running"} 0
                 outrigger_tasks{state="completed"} 1
                 outrigger_tasks{state="failed"} 1
                 outrigger_tasks{state="canceled"} 0
-                # HELP outrigger_tasks_waiting Pending tasks that wait for an external system, such as a store that does not answer.
+                # HELP outrigger_tasks_waiting Pending jobs that wait for an external system, such as a store that does not answer.
                 # TYPE outrigger_tasks_waiting gauge
                 outrigger_tasks_waiting 0
-                # HELP outrigger_tasks_completed_total Tasks completed by this process.
+                # HELP outrigger_tasks_completed_total Jobs completed by this process.
                 # TYPE outrigger_tasks_completed_total counter
                 outrigger_tasks_completed_total{type="copy"} 1
-                # HELP outrigger_tasks_failed_total Tasks that failed permanently in this process.
+                # HELP outrigger_tasks_failed_total Jobs that failed permanently in this process.
                 # TYPE outrigger_tasks_failed_total counter
                 outrigger_tasks_failed_total{type="copy"} 0
                 outrigger_tasks_failed_total{type="unknown"} 1
-                # HELP outrigger_tasks_unreadable_total Task records that could not be read.
+                # HELP outrigger_tasks_unreadable_total Job records that could not be read.
                 # TYPE outrigger_tasks_unreadable_total counter
                 outrigger_tasks_unreadable_total 0
                 """));

@@ -111,7 +111,7 @@ class RecoveryDrillTest {
     }
 
     private static void removeLeftovers(RecoveryDrill drill, NodeProcess node, String writer) {
-        assertThat(ids(backups(node))).as("no rule deletes them").endsWith("tuesday", "monday");
+        assertThat(ids(backups(node))).as("no retention rule deletes them").endsWith("tuesday", "monday");
 
         drill.guide().follow("What the lost node leaves behind");
 

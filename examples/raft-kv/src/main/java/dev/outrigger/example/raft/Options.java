@@ -61,7 +61,7 @@ public record Options(
               --token-file FILE     file with one token, or with lines of "name read|write token"; read again when it changes
               --tls-cert FILE       TLS certificate of the sidecars (PEM); read again when it changes
               --tls-key FILE        private key of the certificate
-              --tls-client-ca FILE  authorities whose client certificates allow to read; probes need no certificate
+              --tls-client-ca FILE  authorities whose client certificates grant read access; probes need no certificate
               --allow RANGES        addresses that may call the sidecars, such as 127.0.0.1,10.0.0.0/8 (default: all)
               --peer-token-file FILE  file with the token for calls between the nodes (default: the token of --token)
               --peer-ca FILE        authorities of the other sidecars' certificates (PEM; default: those of the JVM)
@@ -71,15 +71,15 @@ public record Options(
               --backup-keep N       how many of these backups to keep (default: 14)
               --backup-incremental N
                                     these backups store only what has changed, in series of N, 2 to 100; keep more
-                                    than N; the same on all nodes (default: each backup is whole)
-              --prove-minutes N     restore the newest backup every N minutes on trial, beside the data (default: 0, never)
+                                    than N; the same on all nodes (default: full backups)
+              --prove-minutes N     run a test restore of the newest backup every N minutes (default: 0, never)
               --backup-signing-key-file FILE
                                     key that signs backups, the same on all nodes (default: none)
               --backup-accept-signing-key-file FILE
                                     earlier signing key, whose backups are still restored; may be given several times
               --backup-accept-unsigned
                                     also restore backups from before the first signing key
-              --backup-allow-clear  back up without recipients although earlier backups are encrypted
+              --backup-allow-clear  back up unencrypted even if earlier backups are encrypted
               --backup-recipient KEY
                                     public key age1... to which backups are encrypted, the same on all nodes;
                                     may be given several times; needs a signing key (default: no encryption)

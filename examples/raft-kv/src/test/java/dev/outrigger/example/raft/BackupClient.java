@@ -31,7 +31,7 @@ final class BackupClient {
         return startBackup(node, id, "");
     }
 
-    /** Does the same for the rule of the schedule. */
+    /** Requests a backup for the retention rule of the schedule, and returns the id of the job. */
     String startBackupOfRule(String node, String id) {
         return startBackup(node, id, ",\"rule\":\"default\"");
     }

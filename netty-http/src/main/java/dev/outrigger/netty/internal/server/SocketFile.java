@@ -121,7 +121,7 @@ final class SocketFile {
                 Files.delete(path);
             }
         } catch (IOException e) {
-            LOG.warn("The file of a socket could not be deleted: " + path, e);
+            LOG.warn("The socket file could not be deleted: " + path, e);
         }
     }
 }

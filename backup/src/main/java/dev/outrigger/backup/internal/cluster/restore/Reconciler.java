@@ -300,7 +300,7 @@ public final class Reconciler {
         try {
             others.execute(() -> node.endProtection(plan));
         } catch (RejectedExecutionException e) {
-            LOG.debug("The node closes; a garbage collection ends the protection of backup {}", plan.backup(), e);
+            LOG.debug("The node is closing; a cleanup ends the protection of backup {}", plan.backup(), e);
         }
     }
 }

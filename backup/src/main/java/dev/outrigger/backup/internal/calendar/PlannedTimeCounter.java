@@ -9,7 +9,7 @@ import java.util.Arrays;
  * Counts the most runs that a cron expression plans in a duration, wherever that begins. So the number depends on no clock. Each day has
  * 24 hours here. Stateless.
  */
-final class MostRuns {
+final class PlannedTimeCounter {
 
     private static final LocalDate FIRST_DAY = LocalDate.of(2001, 1, 1);
 
@@ -18,10 +18,10 @@ final class MostRuns {
 
     private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
 
-    private MostRuns() {}
+    private PlannedTimeCounter() {}
 
     /** Returns at least 1 for a duration from a second to a hundred years. */
-    static long in(Duration duration, CronExpression cron) {
+    static long maxIn(Duration duration, CronExpression cron) {
         int days = Math.toIntExact(duration.toDays());
         long rest = duration.minusDays(days).toNanos();
         long[] times = cron.times().stream().mapToLong(LocalTime::toNanoOfDay).toArray();

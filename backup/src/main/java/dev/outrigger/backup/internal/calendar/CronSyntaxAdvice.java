@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Tells how to write a schedule that was copied from another tool. Stateless. */
-final class OtherDialects {
+final class CronSyntaxAdvice {
 
     private static final String FORM =
             "a time such as 02:00, or the five fields minute, hour, day, month and weekday, such as '0 2 * * 1-5'";
@@ -14,7 +14,7 @@ final class OtherDialects {
     private static final Pattern WITH_SECONDS = Pattern.compile(
             "\\d+ ((?:[-\\d*/,]+ ){2}[-\\d*/,?]+ [-\\w*/,]+ (?i:[-\\d*/,?]|sun|mon|tue|wed|thu|fri|sat)+)( \\*)?");
 
-    private OtherDialects() {}
+    private CronSyntaxAdvice() {}
 
     /** Returns what is expected in place of words that are not five. */
     static String advice(List<String> words) {

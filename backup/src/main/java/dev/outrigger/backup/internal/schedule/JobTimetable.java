@@ -22,13 +22,13 @@ import java.util.random.RandomGenerator;
  * @param latestDelay how long after its planned time a run may begin; empty for no limit
  * @param zone in which times are shown
  */
-record Timing(Schedule schedule, Duration jitter, Optional<Duration> latestDelay, ZoneId zone) {
+record JobTimetable(Schedule schedule, Duration jitter, Optional<Duration> latestDelay, ZoneId zone) {
 
     private static final DateTimeFormatter LOCAL = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss VV", Locale.ROOT);
 
     /** Returns all recurring jobs of the policies, also while they are paused. */
-    static Map<ScheduledJob, Timing> of(BackupPolicies policies) {
-        Map<ScheduledJob, Timing> timings = new LinkedHashMap<>();
+    static Map<ScheduledJob, JobTimetable> of(BackupPolicies policies) {
+        Map<ScheduledJob, JobTimetable> timings = new LinkedHashMap<>();
         for (BackupPolicy policy : policies.policies()) {
             for (ScheduledJob.Kind kind : ScheduledJob.Kind.values()) {
                 Duration jitter = kind.makesBackup() ? policy.jitter() : Duration.ZERO;
@@ -36,7 +36,7 @@ record Timing(Schedule schedule, Duration jitter, Optional<Duration> latestDelay
                         .filter(any -> kind.isRecurring())
                         .ifPresent(schedule -> timings.put(
                                 new ScheduledJob(kind, Location.parse(policy.location())),
-                                new Timing(
+                                new JobTimetable(
                                         schedule,
                                         jitter,
                                         policy.times().latestDelay(),
@@ -56,7 +56,7 @@ record Timing(Schedule schedule, Duration jitter, Optional<Duration> latestDelay
     Optional<String> whyLate(Instant planned, Instant now) {
         return latestDelay
                 .filter(limit -> Duration.between(planned, now).compareTo(limit) > 0)
-                .map(limit -> "the run of " + local(planned)
+                .map(limit -> "the job planned for " + local(planned)
                         + " is left out, since it could not begin within the latest delay of "
                         + DurationText.of(limit));
     }
