@@ -121,7 +121,7 @@ groups:
           runbook: docs/troubleshooting.md#backupdamaged
 
       - alert: BackupNotProven
-        # 0 means that no restore was ever rehearsed. Only the member that did it knows when, and it may be down.
+        # 0 means that no test restore has ever succeeded. Only the member that did it knows when, and it may be down.
         expr: >-
           (max by (job) (max_over_time(outrigger_backup_proven_timestamp_seconds[15d])) > 0) < time() - 8 * 86400
           unless max by (job) (max_over_time(outrigger_backup_proven_timestamp_seconds[15d]))
@@ -130,6 +130,6 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'No restore of {{ $labels.job }} has been rehearsed for eight days'
-          description: 'Nobody knows whether its newer backups can be restored. Rehearse one with POST /api/v1/backups/ID/prove.'
+          summary: 'No test restore of {{ $labels.job }} has succeeded for eight days'
+          description: 'Nobody knows whether its newer backups can be restored. Start a test restore with POST /api/v1/backups/ID/prove.'
           runbook: docs/troubleshooting.md#backupnotproven

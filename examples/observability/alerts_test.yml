@@ -419,7 +419,7 @@ tests:
               summary: '3 files of backups are missing or corrupt'
               description: 'Some backups cannot be restored completely. Make a new backup now. The log of n1:8080 names the damaged ones.'
               runbook: 'docs/troubleshooting.md#backupdamaged'
-  # The last rehearsal was after one hour, by a member that is down since. Another cluster has never rehearsed a restore.
+  # The last test restore was after one hour, by a member that is down since. Another cluster has never run one.
   - interval: 1h
     input_series:
       - series: 'outrigger_backup_proven_timestamp_seconds{job="db", instance="n1:8080"}'
@@ -436,8 +436,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: 'db', severity: 'warning'}
             exp_annotations:
-              summary: 'No restore of db has been rehearsed for eight days'
-              description: 'Nobody knows whether its newer backups can be restored. Rehearse one with POST /api/v1/backups/ID/prove.'
+              summary: 'No test restore of db has succeeded for eight days'
+              description: 'Nobody knows whether its newer backups can be restored. Start a test restore with POST /api/v1/backups/ID/prove.'
               runbook: 'docs/troubleshooting.md#backupnotproven'
   # Three nodes restart one after another, each in three minutes.
   - interval: 1m
