@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import dev.outrigger.backup.spi.BackupSource;
@@ -361,6 +362,18 @@ class DirectoryBackupTest {
     }
 
     @Test
+    void theLogNamesABackupThatHasEnded() throws Exception {
+        write("orders/file", "1");
+        start(settings());
+        LogCapture log = LogCapture.at(Level.INFO);
+        try (log) {
+            backUp("b1");
+        }
+        assertThat(log.events())
+                .anyMatch(event -> event.getFormattedMessage().matches("Backup b1 at file:.* has ended: completed"));
+    }
+
+    @Test
     void theHostSaysWhichDirectoriesAreTablesAndTheJobNamesWhatIsLeftOut() throws Exception {
         write("logs/server.log", "");
         write("orders.id", "7");
@@ -374,7 +387,7 @@ class DirectoryBackupTest {
                 .containsExactly(
                         "left out 'logs': the setting tables leaves it out",
                         "left out 'orders.id': only directories are tables; move a file into one to back it up",
-                        "table orders is without what excluded names: 'LOCK'");
+                        "excluded from table orders: 'LOCK'");
         JsonObject job = json(send(Method.GET, "/jobs/" + backup.string("job_id"), ""));
         assertThat(warningsOf(job.object("result"))).isEqualTo(warningsOf(backup));
     }

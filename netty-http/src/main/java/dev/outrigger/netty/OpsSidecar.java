@@ -280,7 +280,7 @@ public final class OpsSidecar implements AutoCloseable {
             try {
                 parts.shutdownHooks.get(i).run();
             } catch (Throwable e) { // The host's code; the other parts must close anyway.
-                LOG.error("A shutdown hook failed", e);
+                LOG.error("A whenDrained hook failed; the shutdown continues", e);
                 if (e instanceof InterruptedException) {
                     Thread.currentThread().interrupt();
                 }

@@ -128,13 +128,14 @@ final class SnapshotFiles extends TableVisitor {
             throws TableInUseException {
         if (use.locks()) {
             throw new TableInUseException(
-                    name, "is locked. If it is only a lock file, excluded avoids this; for a database no setting does");
+                    name, "is locked. If it holds no data, select it with excluded(); otherwise the table has to be closed");
         }
         if (use.writes() && !isDeclared) {
             throw new TableInUseException(
                     name,
-                    "is open for writing. appendOnly avoids this if it only grows, and excluded if it is not"
-                            + " needed; for a database no setting does");
+                    "is open for writing. Select it with excluded() if backups do not need it. Select it with"
+                            + " appendOnly() if it only grows and all background work of the engine holds the"
+                            + " writeLock; otherwise the table has to be closed");
         }
         if (isInPlace && !moment.open().isKnown()) {
             throw new TableInUseException(

@@ -167,7 +167,7 @@ final class SnapshotGroup implements Closeable {
         TableDescription description = EmptyDirectories.describe(visitor.emptyDirectories, omitted::add);
         List<String> warnings = new ArrayList<>();
         if (!visitor.excludedNames.isEmpty()) {
-            warnings.add("table " + table.name + " is without what excluded names: " + visitor.excludedNames);
+            warnings.add("excluded from table " + table.name + ": " + visitor.excludedNames);
         }
         if (!omitted.isEmpty()) {
             warnings.add("table " + table.name + " has too many empty directories, and is without " + omitted);

@@ -22,6 +22,7 @@ class BackupTutorialTest {
             PageCommands shell = tutorial.shell();
             shell.remaining().stream().takeWhile(step -> !step.contains("Restore")).forEach(shell::follow);
             await().untilAsserted(() -> assertThat(status(shell)).contains("may have lost its data", "backup first"));
+            await().untilAsserted(() -> assertThat(tutorial.directory().resolve("node.log")).content().containsPattern("WARN .*may have lost its data"));
 
             tutorial.followAllSteps();
 
