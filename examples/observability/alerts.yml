@@ -27,7 +27,7 @@ groups:
           nodes: '{{ $value }}' # A silence with this label does not hide the loss of another node.
         annotations:
           summary: '{{ $labels.job }} has fewer nodes than before: {{ $value }}'
-          description: 'A node that is no target has no address, such as a pod that is Pending. If you have removed it on purpose, silence this alert for four days.'
+          description: 'Service discovery no longer lists a node, for example because its pod is Pending. If you removed the node on purpose, silence this alert for four days.'
           runbook: docs/troubleshooting.md#datanodemissing
 
       - alert: DataNodeNotReady
@@ -48,7 +48,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $value }} shards on {{ $labels.instance }} serve no requests'
-          description: 'GET /api/v1/status on any node says which members and shards are away. First start the members that are down.'
+          description: 'GET /api/v1/status on any node says which members and shards are affected. First start the members that are down.'
           runbook: docs/troubleshooting.md#shardsunavailable
 
       - alert: RedundancyLost
@@ -91,7 +91,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}'
-          description: 'Replace the files of certificate and key. The node reads them without a restart.'
+          description: 'Replace the certificate and key files. The node reads them without a restart.'
           runbook: docs/troubleshooting.md#certificateexpires
 
       - alert: BackupTooOld
@@ -116,12 +116,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $value }} files of backups are missing or corrupt'
+          summary: '{{ $value }} backup files are missing or corrupt'
           description: 'Some backups cannot be restored completely. Make a new backup now. The log of {{ $labels.instance }} names the damaged ones.'
           runbook: docs/troubleshooting.md#backupdamaged
 
       - alert: BackupNotProven
-        # 0 means that no restore was ever rehearsed. Only the member that did it knows when, and it may be down.
+        # 0 means that no test restore has ever succeeded. Only the member that did it knows when, and it may be down.
         expr: >-
           (max by (job) (max_over_time(outrigger_backup_proven_timestamp_seconds[15d])) > 0) < time() - 8 * 86400
           unless max by (job) (max_over_time(outrigger_backup_proven_timestamp_seconds[15d]))
@@ -130,6 +130,6 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'No restore of {{ $labels.job }} has been rehearsed for eight days'
-          description: 'Nobody knows whether its newer backups can be restored. Rehearse one with POST /api/v1/backups/ID/prove.'
+          summary: 'No test restore of {{ $labels.job }} has succeeded for eight days'
+          description: 'Nobody knows whether its newer backups can be restored. Start a test restore with POST /api/v1/backups/ID/prove.'
           runbook: docs/troubleshooting.md#backupnotproven

@@ -85,7 +85,7 @@ tests:
           - exp_labels: {job: 'db', nodes: '0', severity: 'critical'}
             exp_annotations:
               summary: 'db has fewer nodes than before: 0'
-              description: 'A node that is no target has no address, such as a pod that is Pending. If you have removed it on purpose, silence this alert for four days.'
+              description: 'Service discovery no longer lists a node, for example because its pod is Pending. If you removed the node on purpose, silence this alert for four days.'
               runbook: 'docs/troubleshooting.md#datanodemissing'
       - eval_time: 1h
         alertname: DataNodeDown
@@ -95,7 +95,7 @@ tests:
           - exp_labels: {job: 'db', nodes: '0', severity: 'critical'}
             exp_annotations:
               summary: 'db has fewer nodes than before: 0'
-              description: 'A node that is no target has no address, such as a pod that is Pending. If you have removed it on purpose, silence this alert for four days.'
+              description: 'Service discovery no longer lists a node, for example because its pod is Pending. If you removed the node on purpose, silence this alert for four days.'
               runbook: 'docs/troubleshooting.md#datanodemissing'
       - eval_time: 51h
         alertname: BackupTooOld
@@ -127,7 +127,7 @@ tests:
           - exp_labels: {job: 'db', nodes: '2', severity: 'critical'}
             exp_annotations:
               summary: 'db has fewer nodes than before: 2'
-              description: 'A node that is no target has no address, such as a pod that is Pending. If you have removed it on purpose, silence this alert for four days.'
+              description: 'Service discovery no longer lists a node, for example because its pod is Pending. If you removed the node on purpose, silence this alert for four days.'
               runbook: 'docs/troubleshooting.md#datanodemissing'
       - eval_time: 150m
         alertname: DataNodeMissing
@@ -135,7 +135,7 @@ tests:
           - exp_labels: {job: 'db', nodes: '1', severity: 'critical'}
             exp_annotations:
               summary: 'db has fewer nodes than before: 1'
-              description: 'A node that is no target has no address, such as a pod that is Pending. If you have removed it on purpose, silence this alert for four days.'
+              description: 'Service discovery no longer lists a node, for example because its pod is Pending. If you removed the node on purpose, silence this alert for four days.'
               runbook: 'docs/troubleshooting.md#datanodemissing'
       - eval_time: 72h
         alertname: DataNodeMissing
@@ -143,7 +143,7 @@ tests:
           - exp_labels: {job: 'db', nodes: '2', severity: 'critical'}
             exp_annotations:
               summary: 'db has fewer nodes than before: 2'
-              description: 'A node that is no target has no address, such as a pod that is Pending. If you have removed it on purpose, silence this alert for four days.'
+              description: 'Service discovery no longer lists a node, for example because its pod is Pending. If you removed the node on purpose, silence this alert for four days.'
               runbook: 'docs/troubleshooting.md#datanodemissing'
       - eval_time: 73h
         alertname: DataNodeMissing
@@ -233,7 +233,7 @@ tests:
               summary: 'n1:8080 runs, but takes no traffic'
               description: 'It has not been ready for 15 minutes. GET /ready?verbose on this node says why, and what to do.'
               runbook: 'docs/troubleshooting.md#datanodenotready'
-  # Three shards are away. On another node they come back.
+  # Three shards are affected. On another node they come back.
   - interval: 1m
     input_series:
       - series: 'outrigger_shards{job="db", instance="n1:8080", status="unavailable"}'
@@ -249,7 +249,7 @@ tests:
           - exp_labels: {job: 'db', instance: 'n1:8080', status: 'unavailable', severity: 'critical'}
             exp_annotations:
               summary: '3 shards on n1:8080 serve no requests'
-              description: 'GET /api/v1/status on any node says which members and shards are away. First start the members that are down.'
+              description: 'GET /api/v1/status on any node says which members and shards are affected. First start the members that are down.'
               runbook: 'docs/troubleshooting.md#shardsunavailable'
   # A cluster has too few replicas for more than half an hour. Another node is safe again in time.
   - interval: 1m
@@ -339,7 +339,7 @@ tests:
           - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'warning'}
             exp_annotations:
               summary: 'The certificate of n1:8080 expires in 10d 0h 0m 0s'
-              description: 'Replace the files of certificate and key. The node reads them without a restart.'
+              description: 'Replace the certificate and key files. The node reads them without a restart.'
               runbook: 'docs/troubleshooting.md#certificateexpires'
   # The time starts at 0. The last backup of a cluster was at 0, that of another one after two days. One member of it has made none.
   - interval: 1m
@@ -416,10 +416,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'warning'}
             exp_annotations:
-              summary: '3 files of backups are missing or corrupt'
+              summary: '3 backup files are missing or corrupt'
               description: 'Some backups cannot be restored completely. Make a new backup now. The log of n1:8080 names the damaged ones.'
               runbook: 'docs/troubleshooting.md#backupdamaged'
-  # The last rehearsal was after one hour, by a member that is down since. Another cluster has never rehearsed a restore.
+  # The last test restore was after one hour, by a member that is down since. Another cluster has never run one.
   - interval: 1h
     input_series:
       - series: 'outrigger_backup_proven_timestamp_seconds{job="db", instance="n1:8080"}'
@@ -436,8 +436,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: 'db', severity: 'warning'}
             exp_annotations:
-              summary: 'No restore of db has been rehearsed for eight days'
-              description: 'Nobody knows whether its newer backups can be restored. Rehearse one with POST /api/v1/backups/ID/prove.'
+              summary: 'No test restore of db has succeeded for eight days'
+              description: 'Nobody knows whether its newer backups can be restored. Start a test restore with POST /api/v1/backups/ID/prove.'
               runbook: 'docs/troubleshooting.md#backupnotproven'
   # Three nodes restart one after another, each in three minutes.
   - interval: 1m

@@ -1,7 +1,7 @@
 // What can be done with backups. Each action asks first, and then shows its job.
 
 import { ADMIN, send } from './api.js';
-import { identity, isNamedByNote, isOwn, may, path, properties, size, some } from './catalog.js';
+import { identity, isSuggested, isOwn, may, path, properties, size, some } from './catalog.js';
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { follow, resultOf, withDuration } from './job.js';
@@ -24,43 +24,43 @@ export function actions(backup, state) {
     const button = (verb, act, isPrimary) =>
         h('button', { class: isPrimary && 'primary', 'aria-label': `${verb} ${backup.backup_id}`, onclick: () => act(backup, state) }, `${verb}…`);
     return [
-        isReadable && may(state, 'POST', 'restore') && button('Restore', restore, isNamedByNote(backup, state.backups)),
-        isReadable && may(state, 'POST', 'backups/{id}/prove') && button('Prove', prove),
+        isReadable && may(state, 'POST', 'restore') && button('Restore', restore, isSuggested(backup, state.backups)),
+        isReadable && may(state, 'POST', 'backups/{id}/prove') && button('Test restore', prove),
         may(state, 'POST', 'backups/{id}/verify') && button('Verify', verify),
         may(state, 'DELETE', 'backups/{id}') && button('Delete', remove),
     ].filter(each => each !== false);
 }
 
-/** @type {(verb: string, backup: Backup, state: State, effects: Promise<string>, request: () => Promise<{ job_id: string }>) => void} */
-const ask = (verb, backup, state, effects, request) => confirm({
+/** @type {(verb: string, backup: Backup, state: State, effects: Promise<string>, request: () => Promise<{ job_id: string }>, word?: string) => void} */
+const ask = (verb, backup, state, effects, request, word) => confirm({
     title: `${verb} ${backup.backup_id}?`,
     about: properties(identity(backup, state)),
     plan: async () => ({ effects: await effects, act: async () => follow(await request()) }),
-    name: backup.backup_id,
+    word,
     verb,
 });
 
 /** @type {Action} */
-const prove = (backup, state) => ask('Prove', backup, state,
-    withDuration(`This restores ${size(backup)} beside the live tables, reads them, and removes them again. Nothing is overwritten. `
-        + 'If the node cannot do that, it only verifies the backup.', 'prove'),
+const prove = (backup, state) => ask('Test restore', backup, state,
+    withDuration(`This restores ${size(backup)} beside the live data, opens the copy, and removes the copy again. Nothing is overwritten. `
+        + 'If the node does not support test restores, it only verifies the backup.', 'prove'),
     () => send('POST', path(backup, 'prove'), { location: backup.location }));
 
 /** @type {Action} */
 const verify = (backup, state) => ask('Verify', backup, state,
-    withDuration(`This reads the whole backup, ${size(backup)}, and compares its hashes. Nothing is overwritten.`
+    withDuration(`This reads the backup (${size(backup)}) and compares its checksums. Nothing is overwritten.`
         + (backup.key_missing ? ' This node cannot decrypt it, so the result does not show that it can be restored.' : ''), 'verify'),
     () => send('POST', path(backup, 'verify'), { location: backup.location }));
 
 /** @type {Action} */
 function remove(backup, state) {
-    const tables = backup.tables.length > 0 ? `: ${some(backup.tables, 5)}` : '';
-    const warning = isNamedByNote(backup, state.backups) ? ' The note names this backup as one to restore.' : '';
-    const what = backup.series ? 'the backup' : size(backup);
+    const tables = backup.tables.length > 0 ? ` of ${some(backup.tables, 5)}` : '';
+    const warning = isSuggested(backup, state.backups) ? ' This backup may contain data that this node has lost.' : '';
+    const what = `the backup${tables}${backup.series ? '' : ` (${size(backup)})`}`;
     const effects = isLocked(backup)
-        ? `This deletes ${what} for all nodes${tables}. The bucket keeps its files as older versions, ${lock(backup)}.`
-        : `This deletes ${what} for ever${tables}.`;
-    ask('Delete', backup, state, freed(backup).then(space => withDuration(effects + space + warning, 'gc')), () => send('DELETE', path(backup)));
+        ? `This deletes ${what} for all nodes. The bucket keeps its files as older versions, ${lock(backup)}.`
+        : `This permanently deletes ${what}.`;
+    ask('Delete', backup, state, freed(backup).then(space => withDuration(effects + space + warning, 'gc')), () => send('DELETE', path(backup)), 'delete');
 }
 
 /**
@@ -74,9 +74,9 @@ async function freed(backup) {
     }
     const result = await resultOf(await send('DELETE', `${path(backup)}&dry_run=true`));
     const amount = (!result && 'How much space this frees is not known.')
-        || (result.noncurrent_bytes == null && `It has ${size(backup)}, and this frees ${bytes(result.bytes)}.`)
-        || `It has ${size(backup)}, and this frees ${bytes(result.noncurrent_bytes)} when the bucket removes its older versions.`;
-    return ` ${amount} Data that other backups of its series need stays.`;
+        || (result.noncurrent_bytes == null && `Its size is ${size(backup)}, and deleting it frees ${bytes(result.bytes)}.`)
+        || `Its size is ${size(backup)}, and deleting it frees ${bytes(result.noncurrent_bytes)} when the bucket removes its older versions.`;
+    return ` ${amount} Data that it shares with other backups is kept.`;
 }
 
 /** @param {import('./catalog.js').Catalog} catalog */
@@ -84,8 +84,8 @@ export function create(catalog) {
     const [{ location }] = catalog.locations;
     const there = catalog.backups.filter(backup => backup.location === location);
     const last = there.find(backup => backup.status === 'completed' && isOwn(backup, catalog));
-    const effects = `This writes a new backup to ${location}. The node keeps working meanwhile, and nothing is overwritten.`
-        + (last ? ` The last backup has ${bytes(last.size_bytes)}.` : '');
+    const effects = `This writes a new full backup to ${location}. The node keeps working meanwhile, and nothing is overwritten.`
+        + (last ? ` The last backup was ${bytes(last.size_bytes)}.` : '');
     confirm({
         title: 'Back up all tables?',
         plan: async () => ({

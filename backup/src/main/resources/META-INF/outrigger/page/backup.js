@@ -5,7 +5,7 @@ import { readAgain } from './api.js';
 import { advice, condition, identity, isSame, path, properties, provenAt } from './catalog.js';
 import { h } from './dom.js';
 import { encryption, isOnlyChecked, lock, missingKey, NOT_DECRYPTED, recipients } from './keys.js';
-import { note } from './summary.js';
+import { notice } from './summary.js';
 import { ago, bytes, count, dateTime } from './text.js';
 
 /** @typedef {import('./catalog.js').Backup} Backup */
@@ -43,7 +43,7 @@ export function render(state, backup_id, location) {
     const { backup: details, backups: catalog, errors } = state;
     // Without the list, the view would not know whose backup this is.
     if ((!details && !errors.backup) || (!catalog && !errors.backups)) {
-        return h('p', { class: 'note' }, 'Asking for the backup…');
+        return h('p', { class: 'note' }, 'Loading the backup…');
     }
     const reference = { backup_id, location };
     const listed = catalog?.backups.find(each =>
@@ -62,7 +62,7 @@ export function render(state, backup_id, location) {
             h('tbody', {}, details.verification.findings.slice(0, SHOWN).map(({ file, state }) =>
                 h('tr', {}, h('td', {}, file), h('td', { class: 'fit' }, state))))),
         details && tables(details.manifest, path(reference)),
-        mark && note(state),
+        mark && notice(state),
     ];
 }
 
@@ -104,11 +104,11 @@ function conditions(backup, isListed, details) {
     return {
         Size: backup.size_bytes != null && bytes(backup.size_bytes),
         Added: backup.series && bytes(backup.added_bytes),
-        Series: backup.series && `${backup.series}, whose backups share data`,
+        Series: backup.series && `${backup.series} (incremental backups that share data)`,
         State: condition(backup),
         Verified: backup.verified_at ? dateTime(backup.verified_at) + (isStored ? `, without the key. ${NOT_DECRYPTED}` : '') : 'never',
-        Proven: proven ? `${dateTime(proven)}, by a restore` : isListed && 'never', // Only the list tells.
-        Recipients: backup.encrypted && !backup.key_missing && recipients(backup.recipients ?? []),
+        'Test restore': proven ? `passed on ${dateTime(proven)}` : isListed && 'never', // Only the list tells.
+        'Public keys': backup.encrypted && !backup.key_missing && recipients(backup.recipients ?? []),
         Lock: lock(backup),
         Retention: details?.retention,
         'In use': details?.restores.map(({ node, since }) => `${node} began to restore it ${ago(since)}`).join('; '),
@@ -126,7 +126,7 @@ function tables({ tables: all, series }, key) {
     return [
         h('table', { id: 'tables' },
             h('caption', {}, count(all.length, 'table')),
-            h('thead', {}, h('tr', {}, ['Table', 'Shards', 'Stored', 'Restored'].map(name => h('th', { scope: 'col' }, name)))),
+            h('thead', {}, h('tr', {}, ['Table', 'Shards', 'Stored', 'Unpacked'].map(name => h('th', { scope: 'col' }, name)))),
             h('tbody', {}, shown.map(table =>
                 h('tr', {},
                     h('th', { scope: 'row' }, table.name),

@@ -7,10 +7,10 @@ import { added, advice, condition, isAfterLoss, link, may, provenAt, writer } fr
 import { h } from './dom.js';
 import * as job from './job.js';
 import { encryption, isOnlyChecked, lock, missingKey } from './keys.js';
-import { note } from './summary.js';
-import { ago, bytes, count, dateTime } from './text.js';
+import { notice } from './summary.js';
+import { ago, bytes, count, dateAndMinute, dateTime } from './text.js';
 
-export { facts, note } from './summary.js';
+export { facts, notice } from './summary.js';
 
 /** @typedef {import('./catalog.js').Backup} Backup */
 /** @typedef {import('./catalog.js').State} State */
@@ -36,15 +36,15 @@ export const views = {
 function render(state) {
     const catalog = state.backups;
     if (!catalog) {
-        return h('p', { class: 'note' }, state.errors.backups?.message ?? 'Asking for the backups…');
+        return h('p', { class: 'note' }, state.errors.backups?.message ?? 'Loading the backups…');
     }
     const failing = catalog.locations.filter(location => location.error);
     return [
-        note(state),
+        notice(state),
         catalog.latest_failure && h('p', { id: 'latest-failure', class: 'note word bad' },
             `The backup of ${dateTime(catalog.latest_failure_at)} to ${catalog.latest_failure_location} ${catalog.latest_failure}`),
         failing.map(({ location, error }) => h('p', { class: 'note word bad' }, `${location}: ${error}`)),
-        catalog.backups.some(each => each.key_missing) && h('div', { class: 'note' }, missingKey(catalog.backups, 'the backups marked “no key here”')),
+        catalog.backups.some(each => each.key_missing) && h('div', { class: 'note' }, missingKey(catalog.backups, 'the backups marked “key missing”')),
         may(state, 'POST', 'backup') && catalog.locations.length > 0 && h('p', { class: 'bar' },
             h('button', { class: !catalog.replacement && 'primary', onclick: () => create(catalog) }, 'Back up now…')),
         catalog.backups.length > 0 ? table(catalog.backups, state)
@@ -57,45 +57,56 @@ function render(state) {
 
 /** @type {(catalog: import('./catalog.js').Catalog) => Element | undefined} */
 const below = ({ locations_below: locations, locations_below_complete: isComplete }) => locations && h('div', { id: 'below', class: 'note' },
-    h('p', {}, 'No backup was found directly at the locations of this node. ', locations.length > 0 && 'These locations below them have backups:'),
+    h('p', {}, 'There are no backups directly in the locations of this node. ', locations.length > 0 && 'Backups were found further down, in:'),
     h('ul', {}, locations.map(location => h('li', {}, h('b', {}, location)))),
     !isComplete && h('p', {}, 'Not all directories or prefixes below were searched.'),
-    h('p', {}, `GET ${ADMIN}backups?location=… lists the backups of a location. To see them on this page, add it to the roots of the node.`));
+    h('p', {}, `GET ${ADMIN}backups?location=… lists the backups of a location. To see them on this page, configure that location as a backup root.`));
 
 function showMore() {
     limit = MAX_LIMIT;
     readAgain();
 }
 
-/** @type {(backups: Backup[], state: State) => Element} */
-const table = (backups, state) =>
-    h('table', { id: 'backups', class: 'cards' },
-        h('caption', {}, 'Backups'),
-        h('thead', {}, h('tr', {}, ['Backup, writer, location', 'Made', 'Tables', 'Size', 'State', 'Proven', state.status?.may_write && 'Actions']
-            .map(name => name && h('th', { scope: 'col' }, name)))),
-        h('tbody', {}, backups.map(each => row(each, state))));
+/** @typedef {{ writer: boolean, location: boolean }} Shared what all backups have in common, which is shown once and not in each row */
 
-/** @type {(backup: Backup, state: State) => Element} */
-function row(backup, state) {
+/** @type {(backups: Backup[], state: State) => Element} */
+function table(backups, state) {
+    const [first] = backups;
+    const shared = {
+        writer: backups.every(each => each.writer === first.writer),
+        location: backups.every(each => each.location === first.location),
+    };
+    return h('table', { id: 'backups', class: 'cards' },
+        h('caption', {}, 'Backups',
+            shared.writer && h('small', {}, 'Made by ', writer(first, state)),
+            shared.location && h('small', {}, `Stored at ${first.location}`)),
+        h('thead', {}, h('tr', {}, ['Backup', 'Made', 'Tables', 'Size', 'State', 'Test restore', state.status?.may_write && 'Actions']
+            .map(name => name && h('th', { scope: 'col' }, name)))),
+        h('tbody', {}, backups.map(each => row(each, shared, state))));
+}
+
+/** @type {(backup: Backup, shared: Shared, state: State) => Element} */
+function row(backup, shared, state) {
     const isLate = isAfterLoss(backup, state.backups);
     const proven = provenAt(backup);
     return h('tr', { 'data-backup': backup.backup_id, 'data-location': backup.location, class: isLate && 'late' },
         h('th', { scope: 'row' },
             h('p', {}, link(backup), ' ', advice(backup, state.backups), ' ', encryption(backup)),
-            h('small', {}, writer(backup, state)),
-            h('small', {}, backup.location),
+            !shared.writer && h('small', {}, 'by ', writer(backup, state)),
+            !shared.location && h('small', {}, backup.location),
             lock(backup) && h('small', {}, lock(backup))),
-        h('td', { class: 'fit', 'data-label': 'made' },
-            backup.timestamp ? h('time', { datetime: backup.timestamp, title: dateTime(backup.timestamp) }, ago(backup.timestamp)) : '–'),
+        h('td', { class: 'fit made' }, backup.timestamp
+            ? [h('time', { datetime: backup.timestamp }, dateAndMinute(backup.timestamp)), ' ', h('small', {}, ago(backup.timestamp))]
+            : '–'),
         h('td', { class: 'tables', 'data-label': 'tables' }, tableNames(backup)),
         h('td', { class: 'fit', 'data-label': 'size' }, backup.size_bytes == null ? '–' : bytes(backup.size_bytes),
             backup.series && h('small', {}, added(backup))),
         h('td', { class: 'fit' }, condition(backup),
             backup.verified_at && backup.status !== 'damaged' && [
-                h('small', {}, `${isOnlyChecked(backup) ? 'hashes checked' : 'verified'} ${ago(backup.verified_at)}`),
+                h('small', {}, `${isOnlyChecked(backup) ? 'checksums OK' : 'verified'} ${ago(backup.verified_at)}`),
                 isOnlyChecked(backup) && h('small', {}, 'not decrypted'),
             ]),
-        h('td', { class: 'fit proven', 'data-label': 'proven' }, proven ? ago(proven) : 'never'),
+        h('td', { class: 'fit proven', 'data-label': 'test restore' }, proven ? ['passed ', h('small', {}, ago(proven))] : 'never'),
         state.status?.may_write && h('td', { class: 'wide' }, h('div', { class: 'actions' }, actions(backup, state))));
 }
 

@@ -34,6 +34,8 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @typedef {Reference & Properties} Backup
  */
 
+/** @typedef {Reference & { writer: string | null, timestamp: string, size_bytes: number, tables: string[] }} Suggestion a backup in the replacement notice */
+
 /**
  * The answer of GET /backups.
  *
@@ -44,7 +46,7 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @property {string[]} [locations_below] those that have backups, if the list is empty
  * @property {boolean} [locations_below_complete]
  * @property {string} writer that of this node
- * @property {{ message: string, since: string, backups: (Reference & { timestamp: string, size_bytes: number })[] }} [replacement]
+ * @property {{ message: string, since: string, backups: Suggestion[], unreadable: number }} [replacement]
  * @property {string | null} next_backup_at
  * @property {string} [next_backup_local]
  * @property {boolean} [paused]
@@ -97,7 +99,7 @@ export const may = ({ status, routes }, method, route) => Boolean(status?.may_wr
 export const isOwn = (backup, catalog) => backup.writer != null && backup.writer === catalog?.writer;
 
 /** @type {(backup: Reference, catalog?: Catalog) => boolean} */
-export const isNamedByNote = (backup, catalog) => Boolean(catalog?.replacement?.backups.some(named => isSame(named, backup)));
+export const isSuggested = (backup, catalog) => Boolean(catalog?.replacement?.backups.some(named => isSame(named, backup)));
 
 /**
  * Tells whether a backup was made since this node is new and waits for a restore. Then it does not have the data that was lost.
@@ -106,10 +108,10 @@ export const isNamedByNote = (backup, catalog) => Boolean(catalog?.replacement?.
  */
 export const isAfterLoss = (backup, catalog) =>
     Boolean(catalog?.replacement && backup.timestamp && Date.parse(backup.timestamp) >= Date.parse(catalog.replacement.since))
-    && !isNamedByNote(backup, catalog);
+    && !isSuggested(backup, catalog);
 
 /**
- * Tells whether this node has made a backup before its last restore. The note ends with a restore, but the backups of a new node are still empty.
+ * Tells whether this node has made a backup before its last restore. The replacement notice ends with a restore, but the backups of a new node are still empty.
  *
  * @type {(backup: Backup, catalog?: Catalog) => boolean}
  */
@@ -117,7 +119,7 @@ export const isBeforeRestore = (backup, catalog) =>
     isOwn(backup, catalog) && Date.parse(backup.timestamp ?? '') < Date.parse(catalog?.restored_at ?? '');
 
 /**
- * Returns when a rehearsal has restored the backup. The API counts reading it as a proof too, and the page does not.
+ * Returns when the backup passed a test restore. The API also calls a verified backup proven, and the page does not.
  *
  * @type {(backup: Backup) => string | null | undefined}
  */
@@ -128,16 +130,16 @@ const mark = (tone, text) => h('span', { class: `mark ${tone}` }, text);
 
 /** @type {(backup: Backup, catalog?: Catalog) => Element | false} */
 export const advice = (backup, catalog) =>
-    (isNamedByNote(backup, catalog) && mark('advice', 'named in the note'))
-    || (isAfterLoss(backup, catalog) && mark('warn', 'may lack the older data'))
+    (isSuggested(backup, catalog) && mark('advice', 'suggested for restore'))
+    || (isAfterLoss(backup, catalog) && mark('warn', 'may be empty'))
     || (isBeforeRestore(backup, catalog) && mark('unknown', 'before the last restore'));
 
 /** @type {(backup: Backup, state: State) => (Element | string | undefined)[]} */
 export function writer(backup, { backups: catalog, status }) {
     if (backup.writer == null) {
-        return [mark('unknown', 'unknown writer')];
+        return [mark('unknown', 'an unknown node')];
     }
-    const whose = isOwn(backup, catalog) ? h('b', {}, (status?.cluster?.members ?? 1) > 1 ? 'this cluster' : 'this node') : mark('unknown', 'another writer');
+    const whose = isOwn(backup, catalog) ? h('b', {}, (status?.cluster?.members ?? 1) > 1 ? 'this cluster' : 'this node') : mark('unknown', 'another node or cluster');
     return [catalog && whose, ' ', backup.writer];
 }
 
@@ -151,7 +153,7 @@ export function condition({ status }) {
 export const size = backup => (backup.size_bytes == null ? 'an unknown number of bytes' : bytes(backup.size_bytes));
 
 /**
- * Returns "5 MB added" for an incremental backup, and an empty text for a whole one.
+ * Returns "5 MB added" for an incremental backup, and an empty text for a full backup.
  *
  * @type {(backup: Backup) => string}
  */
@@ -189,4 +191,4 @@ export const properties = rows =>
  *
  * @type {(backup: Backup, state: State) => Record<string, unknown>}
  */
-export const identity = (backup, state) => ({ Made: made(backup), Writer: writer(backup, state), Location: backup.location });
+export const identity = (backup, state) => ({ Made: made(backup), 'Made by': writer(backup, state), Location: backup.location });

@@ -1,4 +1,4 @@
-// Asks before something is changed. Whoever confirms types the name of what is changed, or of what is made.
+// Asks before something is changed. If data can be lost, the operator must type a word, which is short enough for a phone.
 
 import { h, printable } from './dom.js';
 
@@ -17,19 +17,19 @@ import { h, printable } from './dom.js';
  * @property {unknown} [about] elements above the effects
  * @property {(changed: () => void) => Element} [choice] returns inputs, which call the function after each change
  * @property {() => Promise<Plan>} plan is called at first, and after the choice has changed
- * @property {string} [name] what has to be typed; if it is not given, a new name
- * @property {(name: string) => string} [refusal] returns why a new name cannot be used; an empty text if it can
+ * @property {string} [word] what must be typed to confirm, in lower case
+ * @property {(name: string) => string} [refusal] makes the dialog ask for a new name; returns why a name cannot be used, or an empty text
  * @property {string} verb the text of the button
  */
 
-const ASKING = 'Asking the node what this means…';
+const ASKING = 'Asking the node what would happen…';
 
 /**
  * Shows a dialog.
  *
  * @param {Question} question
  */
-export function confirm({ title, about, choice, plan, name, refusal = () => '', verb }) {
+export function confirm({ title, about, choice, plan, word, refusal, verb }) {
     /** @type {Plan | undefined} The plan of the current choice. */
     let current;
     let changes = 0;
@@ -46,8 +46,10 @@ export function confirm({ title, about, choice, plan, name, refusal = () => '', 
         about,
         choice?.(changed),
         text,
-        h('label', { for: 'confirmed-name' }, name ? ['Type ', h('b', {}, name), ' to confirm'] : 'Name of the new backup, such as before-upgrade'),
-        input,
+        (word || refusal) && [
+            h('label', { for: input.id }, word ? ['Type ', h('b', {}, word), ' to confirm'] : 'Name of the new backup, such as before-upgrade'),
+            input,
+        ],
         problem,
         h('p', { class: 'bar' }, button, h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'))));
     const dialog = /** @type {HTMLDialogElement} */ (
@@ -60,7 +62,9 @@ export function confirm({ title, about, choice, plan, name, refusal = () => '', 
     }
 
     function check() {
-        button.disabled = !current?.act || (name ? input.value !== name : !input.value || Boolean(refusal(input.value)));
+        // The keyboard of a phone may add a capital letter or a space.
+        const isConfirmed = !word || input.value.trim().toLowerCase() === word;
+        button.disabled = !current?.act || !isConfirmed || Boolean(refusal?.(input.value));
     }
 
     function changed() {
@@ -95,7 +99,7 @@ export function confirm({ title, about, choice, plan, name, refusal = () => '', 
     }
 
     input.addEventListener('input', () => {
-        if (!name) {
+        if (refusal) {
             explain(input.value && refusal(input.value));
         }
         check();

@@ -46,13 +46,13 @@ const NAMES = {
     backup: 'Back up',
     restore: 'Restore',
     verify: 'Verify',
-    prove: 'Prove',
+    prove: 'Test restore',
     scrub: 'Verify all backups',
-    gc: 'Clean up',
-    schedule: 'Wait for the schedule',
+    gc: 'Cleanup',
+    schedule: 'Timer for a scheduled job',
     'dropped-table': 'Record a dropped table',
     'backup-shards': 'Back up shards',
-    'prove-shards': 'Prove shards',
+    'prove-shards': 'Test restore of shards',
 };
 
 const FIRST_PAUSE_MILLIS = 100;
@@ -101,7 +101,7 @@ export async function withDuration(effects, type) {
     /** @type {{ jobs: Job[] }} */
     const done = await get(`${ADMIN}jobs?role=main&state=completed&limit=100`).catch(() => ({ jobs: [] }));
     const last = done.jobs.find(job => job.type === type && !job.dry_run);
-    return `${effects} ${last ? `The last time this took ${duration(Math.max(1, seconds(last)))}.` : 'How long this takes is not known yet.'}`;
+    return `${effects} ${last ? `Last time, this took ${duration(Math.max(1, seconds(last)))}.` : 'How long this takes is not known yet.'}`;
 }
 
 /** @type {(job: Job) => string} */
@@ -139,7 +139,7 @@ function outcome({ state, result }) {
 export const tables = state => [
     Boolean(state.jobs?.jobs.length) && table('jobs', 'Jobs', state.jobs?.jobs ?? [], state),
     Boolean(state.background?.jobs.length) && h('details', { id: 'background' },
-        h('summary', {}, (state.status?.cluster?.members ?? 1) > 1 ? 'Routine, and work for other members' : 'Routine'),
+        h('summary', {}, (state.status?.cluster?.members ?? 1) > 1 ? 'Cleanups, timers and jobs for other members' : 'Cleanups and timers'),
         table('background-jobs', '', state.background?.jobs ?? [], state)),
 ];
 
@@ -171,7 +171,7 @@ const parts = ({ parts = [], part_count: all = 0 }) =>
 export function render(state) {
     const { job, errors, status } = state;
     if (!job) {
-        return h('p', { class: 'note' }, errors.job?.message ?? 'Asking for the job…');
+        return h('p', { class: 'note' }, errors.job?.message ?? 'Loading the job…');
     }
     const ended = job.finished_at != null;
     const { backup_id, location } = subject(job, state);
@@ -182,7 +182,7 @@ export function render(state) {
             Backup: backup_id && location && job.type !== 'gc' ? link({ backup_id, location }) : backup_id,
             Table: job.table,
             Location: location,
-            'Part of': job.parent_id && h('a', { href: `#/job/${job.parent_id}` }, 'the whole job'),
+            'Part of': job.parent_id && h('a', { href: `#/job/${job.parent_id}` }, 'the main job'),
             Started: `${dateTime(job.created_at)} (${ago(job.created_at)})`,
             Took: ended && duration(seconds(job)),
             Size: job.result?.series && sizes(/** @type {import('./catalog.js').Backup} */ (job.result)),
@@ -194,7 +194,7 @@ export function render(state) {
         !ended && progress(job.progress),
         job.result?.depth === 'stored' && h('p', { class: 'next' }, NOT_DECRYPTED),
         job.type === 'restore' && job.state === 'completed'
-            && h('p', { class: 'next' }, 'Back up again: the last backup of this node may lack the restored data.'),
+            && h('p', { class: 'next' }, 'Make a new backup now. The last backup of this node may not contain the restored data.'),
         h('p', { class: 'bar' },
             !ended && status?.may_write && h('button', { onclick: () => send('POST', `${ADMIN}jobs/${job.id}/cancel`) }, 'Cancel the job'),
             job.state === 'failed' && status?.may_write && h('button', { onclick: () => send('POST', `${ADMIN}jobs/${job.id}/retry`) }, 'Try again'),

@@ -5,7 +5,7 @@ import { dateTime } from './text.js';
 
 /** @typedef {import('./catalog.js').Backup} Backup */
 
-export const NOT_DECRYPTED = 'Only signature, lengths and hashes were checked. That does not show that the backup can be restored.';
+export const NOT_DECRYPTED = 'Only the signature, sizes and checksums were checked. That does not show that the backup can be restored.';
 
 /**
  * Tells whether the last verification has not decrypted a backup.
@@ -16,7 +16,7 @@ export const isOnlyChecked = backup => backup.depth === 'stored';
 
 /** @type {(backup: Backup) => Element | false} */
 export const encryption = ({ encrypted, key_missing }) =>
-    Boolean(encrypted) && h('span', { class: `mark ${key_missing ? 'warn' : 'unknown'}` }, key_missing ? 'encrypted, no key here' : 'encrypted');
+    Boolean(encrypted) && h('span', { class: `mark ${key_missing ? 'warn' : 'unknown'}` }, key_missing ? 'encrypted, key missing' : 'encrypted');
 
 /** @type {(names: string[]) => Element[]} */
 export const recipients = names => names.map(name => h('p', {}, h('code', {}, name)));
@@ -29,7 +29,7 @@ export const recipients = names => names.map(name => h('p', {}, h('code', {}, na
 export function missingKey(backups, subject) {
     const names = [...new Set(backups.flatMap(backup => (backup.key_missing && backup.recipients) || []))];
     return names.length > 0 && h('div', { class: 'missing-key callout warn' },
-        h('p', {}, `This node cannot restore or rehearse ${subject}. A backup needs the private key of one of its recipients:`),
+        h('p', {}, `This node cannot restore ${subject}. Add the private key for one of these public keys to the node’s identity file:`),
         recipients(names));
 }
 
@@ -38,4 +38,4 @@ export const isLocked = backup => Date.parse(backup.locked_until ?? '') > Date.n
 
 /** @type {(backup: Backup) => string | false} */
 export const lock = backup =>
-    backup.locked_until != null && `${isLocked(backup) ? 'locked until' : 'no longer locked, since'} ${dateTime(backup.locked_until)}`;
+    backup.locked_until != null && `${isLocked(backup) ? 'locked until' : 'lock expired on'} ${dateTime(backup.locked_until)}`;

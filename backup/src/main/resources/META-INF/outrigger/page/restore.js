@@ -1,7 +1,7 @@
 // The dialog of a restore: which backup, which of its tables, and what that does to this node.
 
 import { ADMIN, get, send } from './api.js';
-import { identity, isAfterLoss, isNamedByNote, isOwn, path, properties, size, some } from './catalog.js';
+import { identity, isAfterLoss, isSuggested, isOwn, path, properties, size, some } from './catalog.js';
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { follow, withDuration } from './job.js';
@@ -30,7 +30,7 @@ export function restore(backup, state) {
         about: [caution(backup, state), properties(identity(backup, state))],
         choice: changed => tableChoice(backup.tables, chosen, changed),
         plan: () => plan(backup, backup.tables.filter(table => chosen.has(table))),
-        name: backup.backup_id,
+        word: 'restore',
         verb: 'Restore',
     });
 }
@@ -39,9 +39,9 @@ export function restore(backup, state) {
 function caution(backup, { backups: catalog }) {
     const named = catalog?.replacement?.backups[0];
     const texts = [
-        isAfterLoss(backup, catalog) && 'This backup was made after this node began with a new state directory. It does not bring back what an earlier node has lost.',
-        named && !isNamedByNote(backup, catalog) && `The note names ${named.backup_id} instead.`,
-        catalog && !named && backup.writer != null && !isOwn(backup, catalog) && 'Another writer has made this backup.',
+        isAfterLoss(backup, catalog) && 'This backup was made after this node started with a new disk or state directory. It does not bring back data that was lost before then.',
+        named && !isSuggested(backup, catalog) && `You probably want ${named.backup_id} instead.`,
+        catalog && !named && backup.writer != null && !isOwn(backup, catalog) && 'This backup was made by another node or cluster.',
         backup.status === 'partial' && 'Some tables are missing from this backup.',
         backup.status === 'damaged' && 'This backup is damaged.',
     ].filter(Boolean);
@@ -108,7 +108,7 @@ async function plan(backup, tables) {
     const body = { backup_id: backup.backup_id, location: backup.location, restore_mode: 'overwrite', ...(!isAll && { table_names: tables }) };
     /** @type {() => Promise<DryRun>} */
     const dryRun = () => send('POST', `${ADMIN}restore?dry_run=metadata`, body).catch(error => {
-        throw error.status === 413 ? new Error('These names are too many for one request. Choose all tables, or fewer.') : error;
+        throw error.status === 413 ? new Error('The chosen tables are too many for one request. Choose all tables, or fewer.') : error;
     });
     const answer = await dryRun();
     return {
@@ -116,11 +116,11 @@ async function plan(backup, tables) {
         act: async (name, changed) => {
             // The dialog may have been open for an hour.
             if (Date.parse((await get(path(backup))).manifest.timestamp) !== Date.parse(backup.timestamp ?? '')) {
-                throw new Error(`${name} was deleted, and another backup has its name. Nothing was restored. Reload the page.`);
+                throw new Error(`${backup.backup_id} was deleted, and another backup has its name. Nothing was restored. Reload the page.`);
             }
             if (added(answer).length > 0 && String(added(await dryRun())) !== String(added(answer))) {
                 changed();
-                throw new Error('The tables of this node have changed. Nothing was restored. Read the new effects, and confirm again.');
+                throw new Error('The tables of this node have changed. Nothing was restored. Read the updated text above, and confirm again.');
             }
             follow(await send('POST', `${ADMIN}restore`, body));
         },
@@ -143,7 +143,7 @@ async function effects(backup, tables, answer) {
     const others = backup.tables.length - tables.length;
     const text = [
         warnings?.map(sentence).join(' '),
-        replaced.length && `This replaces the data of ${some(replaced, 5)} with that of ${time}. What was written since then is lost.`,
+        replaced.length && `This replaces the data of ${some(replaced, 5)} with the backup from ${time}. Everything written to ${replaced.length === 1 ? 'this table' : 'these tables'} since then will be lost.`,
         added(answer).length && `This brings back ${some(added(answer), 5)} as of ${time}.`,
         left.length && `It leaves out ${some(left.map(table => table.name))}${left[0].error ? `: ${left[0].error}` : ''}.`,
         others && `${count(others, 'table')} of the backup ${others === 1 ? 'is' : 'are'} not restored.`,

@@ -1,11 +1,11 @@
-// What the overview says about backups: the note of a node that may replace another one, and the last good and the last proven backup.
+// What the overview says about backups: the replacement notice, the last good backup, the next backup and the last test restore.
 
 import { ADMIN, readAgain, send } from './api.js';
 import { address, isBeforeRestore, isOwn, isSame, link, may, provenAt, size, sizes } from './catalog.js';
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { isOnlyChecked, missingKey } from './keys.js';
-import { ago, count, dateTime, until } from './text.js';
+import { ago, count, dateAndMinute, until } from './text.js';
 
 /** @typedef {import('./catalog.js').Backup} Backup */
 /** @typedef {import('./catalog.js').Catalog} Catalog */
@@ -14,44 +14,55 @@ import { ago, count, dateTime, until } from './text.js';
 const ALL = '#/backups';
 
 /**
- * Returns the note, if there is one. It is no problem: a new node may as well share its location with others.
+ * Returns the replacement notice, if there is one. It is not listed as a problem, because a new node may simply share its location with others.
  *
  * @type {(state: State) => Element | undefined}
  */
-export function note(state) {
+export function notice(state) {
     const replacement = state.backups?.replacement;
     const named = state.backups?.backups.filter(backup => replacement?.backups.some(each => isSame(each, backup))) ?? [];
     return replacement && h('section', { id: 'replacement', class: 'callout advice', 'aria-labelledby': 'replacement-title' },
-        h('h2', { id: 'replacement-title' }, 'Note: this node has a new state directory, and there are older backups'),
-        h('p', {}, replacement.message),
-        h('ul', {}, replacement.backups.map(backup =>
-            h('li', { class: 'next' }, link(backup), h('span', { class: 'soft' }, ` ${size(backup)}, of ${dateTime(backup.timestamp)}`)))),
+        h('h2', { id: 'replacement-title' }, 'Older backups found'),
+        h('p', {}, `This node started with a new disk or state directory ${ago(replacement.since)}.`,
+            replacement.backups.length > 0 && ' If data is missing, restore from:'),
+        h('ul', {}, replacement.backups.map(backup => suggestion(backup, state.backups))),
+        replacement.unreadable > 0 && h('p', {}, `The node cannot read ${count(replacement.unreadable, 'backup')}. Check that it has the right signing key.`),
+        replacement.backups.length > 1 && h('details', { id: 'which-backup' },
+            h('summary', {}, 'Which one, and in what order?'),
+            h('p', {}, replacement.message)),
         missingKey(named, named.length > 1 ? named.filter(backup => backup.key_missing).map(backup => backup.backup_id).join(', ') : 'this backup'),
-        may(state, 'DELETE', 'replacement') && h('p', {}, h('button', { class: 'link', onclick: dismiss }, 'Dismiss the note…')));
+        may(state, 'DELETE', 'replacement') && h('p', {}, h('button', { class: 'link', onclick: dismiss }, 'Dismiss this notice…')));
 }
 
+/** @type {(backup: import('./catalog.js').Suggestion, catalog?: Catalog) => Element} */
+const suggestion = (backup, catalog) =>
+    h('li', { class: 'next' }, link(backup),
+        h('small', {}, `${dateAndMinute(backup.timestamp)}, ${size(backup)}, ${count(backup.tables.length, 'table').replace(' ', '\u00a0')}`,
+            catalog?.backups.some(each => isSame(each, backup) && each.status === 'partial') && ' (some tables failed)'),
+        backup.writer !== catalog?.writer && h('small', {}, `Only if this node replaces ${backup.writer ?? 'the node that made this backup'}`));
+
 const dismiss = () => confirm({
-    title: 'Dismiss the note?',
+    title: 'Dismiss the replacement notice?',
     plan: async () => ({
-        effects: 'Do this only if this node needs none of the data in the older backups. Nothing is restored, and the note does not come back. '
-            + 'Until now, retention rules keep the last good backups that the writer of this node made before the node was new. '
-            + 'This releases them: from now on the rules may delete them, even if all newer backups are empty. Backups of other writers stay.',
+        effects: 'Do this only if this node needs none of the data in the older backups. Nothing is restored, and the notice does not come back. '
+            + 'The last good backups from this node’s earlier disk are protected now. Once you dismiss the notice, the retention rule may delete them, '
+            + 'even if all newer backups are empty. Backups that were made under another node’s name are not affected.',
         act: async () => {
             await send('DELETE', `${ADMIN}replacement`);
             readAgain();
         },
     }),
-    name: 'dismiss',
+    word: 'dismiss',
     verb: 'Dismiss',
 });
 
 /**
- * Returns name, value, remark and link of each fact. Only backups of this node's writer count. A phone shows no remarks.
+ * Returns name, value, remark and link of each fact. Only backups of this node's writer count.
  *
  * @type {(state: State) => string[][]}
  */
 export const facts = ({ backups: catalog }) =>
-    (catalog ? [['Last good backup', ...lastGood(catalog)], ['Last proven backup', ...lastProven(catalog)]] : []);
+    (catalog ? [['Last good backup', ...lastGood(catalog)], ['Next backup', ...nextBackup(catalog)], ['Last good test restore', ...lastTestRestore(catalog)]] : []);
 
 /**
  * Returns why there may be backups that the list does not have, or an empty text. The view of the backups has all reasons.
@@ -63,7 +74,7 @@ function whyUnknown({ locations, locations_below: below = [], locations_below_co
     const more = (/** @type {unknown[]} */ all) => (all.length > 1 ? ` and ${count(all.length - 1, 'more location')}` : '');
     return (failing.length > 0 ? `${failing[0].location}${more(failing)} cannot be read: ${failing[0].error}. ` : '')
         + (below.length > 0 ? `There are backups at ${below[0]}${more(below)}, which this page does not list. ` : '')
-        + (isComplete ? '' : 'Not everything below the locations was searched. ');
+        + (isComplete ? '' : 'Some subdirectories were not searched for backups. ');
 }
 
 /**
@@ -72,55 +83,55 @@ function whyUnknown({ locations, locations_below: below = [], locations_below_co
  * @type {(catalog: Catalog) => string | false}
  */
 const doubt = catalog =>
-    (whyUnknown(catalog) && 'Not known') || (catalog.truncated && `None of the newest ${catalog.backups.length}`);
+    (whyUnknown(catalog) && 'Unknown') || (catalog.truncated && `None in the newest ${catalog.backups.length} backups`);
 
 /** @type {(backup: Backup, catalog: Catalog) => string} */
 const made = (backup, catalog) =>
-    `made ${ago(backup.timestamp)}${isBeforeRestore(backup, catalog) ? ', before the last restore' : ''}${backup.key_missing ? ', no key here' : ''}`;
+    `${ago(backup.timestamp)}${isBeforeRestore(backup, catalog) ? ', before the last restore' : ''}${backup.key_missing ? ', key missing' : ''}`;
 
-/** @type {(catalog: Catalog) => string} */
-function outlook({ paused, next_backup_at: next, next_backup_local: local }) {
+/** @type {(catalog: Catalog) => string[]} */
+function nextBackup({ paused, next_backup_at: next, next_backup_local: local = '' }) {
     if (paused) {
-        return 'Backups are paused: nothing scheduled runs, and no rule deletes.';
+        return ['Paused', 'No scheduled job runs, and the retention rule deletes nothing.'];
     }
-    return next ? `Next ${until(next)}, at ${local}.` : 'None is scheduled.';
+    return next ? [Date.parse(next) > Date.now() ? until(next) : 'Due now', local] : ['Not scheduled'];
 }
 
 /** @type {(catalog: Catalog) => string[]} */
 function lastGood(catalog) {
     const { backups, latest_failure: failure, latest_failure_at: at } = catalog;
-    const schedule = outlook(catalog) + (failure ? ` The latest, ${ago(at)}, ${failure}` : '');
+    const attempt = failure ? `The latest backup (${ago(at)}) ${failure}` : '';
     if (catalog.replacement) {
-        return ['See the note', `What this new node has backed up may lack the older data. ${schedule}`, ALL];
+        return ['Uncertain', `Backups of this node’s new disk may be empty. ${attempt}`, ALL];
     }
     const good = backups.filter(backup => backup.status === 'completed');
     const own = good.find(backup => isOwn(backup, catalog));
     if (own) {
-        const advice = isBeforeRestore(own, catalog) ? 'It may lack the restored data, so back up again. ' : '';
-        const key = own.key_missing ? `This node cannot restore or rehearse it without the private key of ${own.recipients?.join(' or ')}. ` : '';
-        return [made(own, catalog), `${sizes(own)}${own.encrypted ? ', encrypted' : ''}. ${key}${advice}${schedule}`, address(own)];
+        const advice = isBeforeRestore(own, catalog) ? 'It may not contain the restored data, so make a new backup. ' : '';
+        const key = own.key_missing ? `This node cannot restore it without the private key for ${own.recipients?.join(' or ')}. ` : '';
+        return [made(own, catalog), `${sizes(own)}${own.encrypted ? ', encrypted' : ''}. ${key}${advice}${attempt}`, address(own)];
     }
-    const other = good[0] ? `One of ${good[0].writer ? 'another' : 'an unknown'} writer was made ${ago(good[0].timestamp)}. ` : '';
-    return [doubt(catalog) || (other ? 'None of this writer' : 'None'), whyUnknown(catalog) + other + schedule, ALL];
+    const other = good[0] ? `${good[0].writer ? 'Another node or cluster' : 'An unknown node'} made a backup ${ago(good[0].timestamp)}. ` : '';
+    return [doubt(catalog) || (other ? 'None by this node' : 'None'), whyUnknown(catalog) + other + attempt, ALL];
 }
 
 /** @type {(catalog: Catalog) => string[]} */
-function lastProven(catalog) {
+function lastTestRestore(catalog) {
     if (catalog.replacement) {
-        return ['See the note', 'A proof does not tell whether a backup has the older data.', ALL];
+        return ['Uncertain', 'An empty backup can pass a test restore too.', ALL];
     }
     const own = catalog.backups.filter(backup => isOwn(backup, catalog));
     const proven = own.find(provenAt);
     if (proven) {
-        return [made(proven, catalog), `A rehearsal restored it ${ago(provenAt(proven))}.`, address(proven)];
+        return [ago(provenAt(proven)), `The tested backup was made ${made(proven, catalog)}.`, address(proven)];
     }
     const verified = own.find(backup => backup.status === 'completed' && backup.verified_at);
-    const none = whyUnknown(catalog) ? 'The list may lack some backups.' : 'No rehearsal has restored one.';
+    const none = whyUnknown(catalog) ? 'The list of backups may be incomplete.' : 'No backup has passed a test restore.';
     const remark = verified ? lastVerified(verified) : none;
-    return [doubt(catalog) || 'None', remark + (own[0]?.key_missing ? ' A rehearsal needs a private key.' : ''), ALL];
+    return [doubt(catalog) || 'None', remark + (own[0]?.key_missing ? ' A test restore needs the private key.' : ''), ALL];
 }
 
 /** @type {(backup: Backup) => string} */
 const lastVerified = backup => (isOnlyChecked(backup)
-    ? `The hashes of one were checked ${ago(backup.verified_at)}, but it was not decrypted.`
-    : `One was verified ${ago(backup.verified_at)}, but not restored.`);
+    ? `The checksums of a backup were compared ${ago(backup.verified_at)}, but it was not decrypted.`
+    : `A backup was verified ${ago(backup.verified_at)}, but not restored.`);

@@ -144,6 +144,7 @@ class ReplacementTest {
                 .contains("last=true");
 
         awaitNote("If node-1 has lost its tables, restore its backup real (");
+        assertThat(note()).containsPattern("\\(made [0-9-]+ [0-9:]+ UTC, \\d+ tables?, [0-9.]+ k?B, at ");
         JsonObject overview = json(node.get("/backups"));
         assertThat(overview.string("writer")).isEqualTo("node-1");
         assertThat(overview.objects("backups").get(1).string("retention")).isEqualTo(HELD);

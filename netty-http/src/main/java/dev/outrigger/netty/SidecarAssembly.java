@@ -131,7 +131,7 @@ final class SidecarAssembly {
         try {
             LibraryNames names = new LibraryNames(config.adminPrefix);
             HealthMonitor monitor =
-                    config.health.shardRule(config.shardRule()).names(names).build();
+                    config.health.shardRule(config.shardRule()).singleNode(config.isSingleNode()).names(names).build();
             try {
                 sidecar = new SidecarAssembly(config, names, monitor, start, listeners).start();
             } catch (RuntimeException | Error e) {

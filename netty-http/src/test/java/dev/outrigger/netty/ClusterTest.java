@@ -167,7 +167,7 @@ final class ClusterTest {
             await().until(() -> status(sidecar).contains("\"lifecycle\":\"leave_failed\""));
             assertThat(status(sidecar)).contains("{\"reason\":\"leave_failed\",");
             assertThat(SidecarClient.get(sidecar, "/?verbose").body())
-                    .contains("Repair what the log names, and send POST /cluster/leave again.");
+                    .contains("Fix the error shown in the log, and send POST /cluster/leave again.");
             assertThat(status(sidecar)).doesNotContain(FakeCluster.FAILURE);
             assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
             cluster.fail(false);

@@ -33,6 +33,16 @@ final class EmptyNodeTest {
     }
 
     @Test
+    void aSingleNodeIsNotToldToStartOtherMembers() {
+        try (OpsSidecar sidecar = builder().singleNode(true).start()) {
+            awaitStatus(sidecar, "{\"health\":\"error\",\"message\":\"No shard is open here\"");
+            assertThat(SidecarClient.get(sidecar, "/?verbose").body())
+                    .contains("If a table is gone, restore it")
+                    .doesNotContain("cluster", "member");
+        }
+    }
+
+    @Test
     void aMemberOfAClusterIsReady() {
         try (OpsSidecar sidecar = builder().cluster(new FakeCluster()).start()) {
             awaitStatus(sidecar, "{\"health\":\"healthy\",\"message\":\"All is well; no shards here\"");

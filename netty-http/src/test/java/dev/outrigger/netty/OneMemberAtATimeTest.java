@@ -104,7 +104,7 @@ final class OneMemberAtATimeTest {
             assertThat(SidecarClient.get(sidecar, "/api/v1/status").body())
                     .containsPattern("\"address\":\"" + name + "\",[^}]*\"restart_safe\":" + safe);
             assertThat(SidecarClient.get(sidecar, "/?verbose").body())
-                    .contains((safe ? "can" : "must not") + " go down now (this node)");
+                    .contains((safe ? ", safe" : ", not safe") + " to restart (this node)");
         });
     }
 }

@@ -1,227 +1,196 @@
 package dev.outrigger.health.internal;
 
 /**
- * The reasons that the sidecar itself gives for a node that is not well, each with what to do. Loaded when the first of them is needed, never
- * while a healthy node starts.
+ * The problems that the sidecar itself can report, each with its remedy. This class is loaded when the first problem occurs, never while a healthy
+ * node starts.
  *
- * <p>{@code docs/troubleshooting.md} is generated from these texts. They are for somebody who has been woken up: short, and only what helps.
+ * <p>{@code docs/troubleshooting.md} is generated from these texts. Write them for an operator who has just been woken up.
  */
 public enum BuiltInReason {
     STARTING(
             "starting",
-            "The node has not started yet: one of its gates has never been open.",
-            "/startup, which shows the progress, and the gate in the reasons of /ready.",
-            "Wait. If the progress stands still, look for the cause in the log of the node.",
-            "each gate has been open once."),
+            "The node is still starting, because one of its gates has not opened yet.",
+            "the progress in `/startup`. `/ready` names the gate.",
+            "Wait. If there is no progress, look for the cause in the node's log."),
 
     DRAINING(
             "draining",
-            "The node shuts down or leaves its cluster, and takes no new traffic. It never becomes ready again.",
-            "lifecycle in /api/v1/status: if it is leave_failed, see that reason. Who asked for a leave is in the log outrigger.audit.",
-            "If nobody wants to stop the node, restart it.",
-            "the node has been restarted."),
+            "The node is shutting down or leaving its cluster. It takes no new traffic until it is restarted.",
+            "`lifecycle` in `/api/v1/status`. The `outrigger.audit` log shows who told the node to leave.",
+            "If the node was not meant to stop, restart it."),
 
     GATE(
             "gate:NAME",
-            "The node does work that must end before it takes traffic, such as a recovery. The message says which.",
-            "progress in /ready.",
-            "Wait until the work is done. If the progress stands still, look for the cause in the log of the node.",
-            "the work is done and the node has opened the gate."),
+            "The node must finish some work, such as a recovery, before it takes traffic.",
+            "the message and `progress` in `/ready`.",
+            "Wait until the work is done. If there is no progress, look for the cause in the node's log."),
 
     RESTORING(
             "gate:restoring",
-            "A restore is bringing back tables that are missing on this node, and the message names them. Or the node cannot read yet whether there is one.",
-            "the job of the restore in /api/v1/jobs.",
-            "Wait. If a restore runs and its job fails, repair what its error names, and start the restore again.",
-            "the node knows that no restore is left to wait for."),
+            "A restore is bringing back missing tables, or the node cannot tell yet whether a restore is running.",
+            "the restore job in `/api/v1/jobs`.",
+            "Wait. If the restore fails, fix the error that its job reports, and start the restore again."),
 
     CLOSED_TABLES(
             "gate:backup-tables",
-            "A backup or restore has closed a table that does not open again, and the node has no other open table. If it has one, only the check backup-tables fails.",
-            "the log outrigger.backup, which has the exception of the host.",
-            "Repair the cause that the log outrigger.backup names, or restore the table. The node keeps trying to open it.",
-            "the table is open, restored or dropped."),
+            "A table did not reopen after a backup or restore, and the node has no other open table.",
+            "the host's exception in the `outrigger.backup` log.",
+            "Fix the error shown in the outrigger.backup log, or restore the table. The node keeps trying to open it."),
 
     MAINTENANCE(
             "gate:maintenance",
-            "An operator has taken the node out of traffic with POST /admin/maintenance or on the status page. The message is their reason.",
-            "the log outrigger.audit, which says who did it.",
-            "When the work is done, end the maintenance on the status page of the node, or send DELETE to its maintenance route.",
-            "the maintenance has been ended, or the node has been restarted."),
+            "An operator has taken the node out of traffic. The message is the reason that they gave.",
+            "the `outrigger.audit` log, which shows who did it.",
+            "When the work is done, end the maintenance on the status page of the node, or send DELETE to its maintenance route."),
 
     CHECK(
             "check:NAME",
-            "A critical check does not pass. Its message in /ready says why.",
-            "message, action and details of the check in /health/checks/NAME.",
-            "Follow the action of the check. Without one, repair what the message names.",
-            "the check passes; several times in a row if its options say so."),
+            "A critical check is failing. Depending on its options, it may have to pass several times in a row to recover.",
+            "`message`, `action` and `details` in `/health/checks/NAME`.",
+            "Follow the check's action. If it has none, fix the problem that its message describes."),
 
     UNKNOWN(
             "unknown",
-            "A check has not had enough results yet, since the node has just started.",
-            "age_ms and status of the check in /health/checks/NAME.",
-            "Wait for the first results of the check.",
-            "enough calls of the check have passed."),
+            "The node has just started, and a check does not have enough results yet.",
+            "`/health/checks/NAME`.",
+            "Wait for the first results of the check."),
 
     ERROR(
             "error",
-            "The last call of a check threw an exception or returned nothing, so the state of the component is not known.",
-            "message and details.stack of the check in /health/checks/NAME.",
-            "Repair what the message names. If that is not clear, see details.stack of the check, which shows where the exception was thrown.",
-            "the next call passes."),
+            "A check threw an exception or returned null.",
+            "`message` and `details.stack` in `/health/checks/NAME`.",
+            "Fix the error in the check's message. Its stack trace (details.stack) shows where the exception was thrown."),
 
     TIMEOUT(
             "timeout",
-            "A check takes longer than its timeout, but its calls return.",
-            "duration_ms of the check, and the load and the disks of the machine.",
-            "Find out what is slow: the server that the check asks, or load, disk or garbage collection of the node.",
-            "the next call passes in time."),
+            "A check finished, but took longer than its timeout.",
+            "`duration_ms` in `/health/checks/NAME`.",
+            "Find out what is slow. Look at any server that the check calls, and at the node's load, disk and garbage collection."),
 
     HUNG(
             "hung",
-            "A call of a check has exceeded its timeout and still runs. The check is not called again before it returns.",
-            "details.stack of the check in /health/checks/NAME, which is the stack of its thread.",
-            "Save the stack of the check, which shows what the call waits for. If that is another server, repair it: a restart does not help. Otherwise restart the node if the call does not return within a minute, and repair its disk if it hangs again.",
-            "the call has returned, and the next one passes."),
+            "A check has exceeded its timeout and is still running. It is not called again until it returns.",
+            "`details.stack` in `/health/checks/NAME`.",
+            "Save the check's stack trace, which shows what it is waiting for. If it waits for another server, fix that server. Otherwise, restart the node if the check still hangs after a minute. If it hangs again, examine the disk."),
 
     STALE(
             "stale",
-            "A check has had no new result for three of its intervals, so its last result counts no more.",
-            "the load of the machine, and pauses of the JVM.",
-            "Find out what keeps the node from running its checks: load or lack of memory. If it lasts, restart the node.",
-            "the next call passes."),
+            "A check has produced no result for three of its intervals, so its last result no longer counts.",
+            "the machine's load and the JVM's pauses.",
+            "Find out whether the node is overloaded or short of memory. If the problem persists, restart the node."),
 
     CLUSTER_UP(
             "check:cluster-up",
-            "The cluster does not count this node as up, or the node cannot read the state of its cluster.",
-            "the status of this node in /cluster/members, here and on another node.",
-            "Wait while the node joins or leaves its cluster. If the cluster reports it as down or removed, start it so that it joins again.",
-            "the cluster reports this node as up."),
+            "The cluster does not report this node as up, or the node cannot read the cluster's state.",
+            "`/cluster/members`, on this node and on another member.",
+            "Wait while the node joins or leaves its cluster. If the cluster reports it as down or removed, start it so that it joins again."),
 
     TLS_CERTIFICATE(
             "check:tls-certificate",
-            "The certificate of the sidecar, or one that it is sent with, has expired or is not valid yet, or its new files cannot be used. The node works, but clients that verify an expired certificate cannot connect.",
-            "the clock of the machine, the metric outrigger_certificate_remaining_seconds, and the log outrigger.files, which says why new files cannot be used. Until this is repaired, use curl --insecure.",
-            "Replace the files of certificate and key. The sidecar reads them within 5 s, without a restart.",
-            "the sidecar has read the present files, and the certificate is valid."),
+            "A certificate in the sidecar's chain has expired or is not valid yet, or new certificate files cannot be loaded. The node keeps working.",
+            "the machine's clock and the `outrigger.files` log. Meanwhile, connect with `curl --insecure`.",
+            "Replace the certificate and key files. The sidecar loads them within 5 seconds, without a restart."),
 
     SHARDS(
             "shards",
-            "Too few shards on this node are available. Without a rule of the host, that means none. If those that are open are not well, see the next two.",
-            "/health?shard_status=unavailable, here and on other nodes.",
-            "In a cluster, first start the members that are missing. If a table is gone, restore it. Otherwise look for its shards in the log.",
-            "a shard on this node is available again, or as many as the rule of the host asks for."),
+            "Too few shards are available on this node. By default, one available shard is enough.",
+            "`/health?shard_status=unavailable`.",
+            "Start any cluster members that are down. If a table is gone, restore it. Otherwise, search the log for shard errors."),
 
     SHARDS_UNAVAILABLE(
             "N of M here unavailable",
-            "Shards are open on this node, but serve no requests. The reason is shards.",
-            "/health?shard_status=unavailable, here and on other nodes.",
-            "In a cluster, first start the members that are missing. Otherwise look for these shards in the log.",
-            "these shards serve requests again."),
+            "Some shards are open on this node, but serve no requests.",
+            "`/health?shard_status=unavailable`.",
+            "Start any cluster members that are down. If all are running, search the log for shard errors."),
 
     SHARDS_DEGRADED(
             "N of M here degraded",
-            "No shard on this node is unavailable, but some are degraded or without a leader, for example during an election. The reason is shards.",
-            "/health?shard_status=degraded, and /cluster/members.",
-            "Wait a minute: an election ends by itself, and a replica catches up. Then start the members that are missing, or look for these shards in the log.",
-            "each shard on this node is healthy and has a leader."),
+            "Some shards on this node are degraded or have no leader, for example during an election.",
+            "`/health?shard_status=degraded` and `/cluster/members`.",
+            "Wait a minute for elections to end and replicas to catch up. Then start any members that are down, or search the log for shard errors."),
 
     SHARD_PROVIDER(
             "the shard provider fails",
-            "The node does not know the states of its shards: the call that reads them hangs or throws an exception. The last states count for 15 s. Then all shards of the node are unavailable, with the reason shards.",
-            "the message, which has the exception, or the threads outrigger-check-N in a thread dump.",
-            "Repair what its message in /api/v1/status names. If there is no answer, take a thread dump with jstack, which shows where the call hangs, and restart the node.",
-            "the provider answers again."),
+            "The host's code that reports shard states hangs or throws an exception. After 15 seconds, all shards on the node count as unavailable.",
+            "the message, or the `outrigger-check-N` threads in a thread dump.",
+            "Fix the error shown in /api/v1/status. If the error is 'no answer', take a thread dump with jstack and restart the node."),
 
     MONITOR_STALLED(
             "monitor_stalled",
-            "The thread that evaluates the checks has stopped reporting, so all other values are old. After a minute the node is not live.",
-            "the thread outrigger-monitor in a thread dump, and the memory of the process.",
-            "Take a thread dump with jstack, then restart the node if it has not recovered.",
-            "there is a new report."),
+            "The thread that evaluates the checks has stopped, so all results are out of date. After 1 minute, the liveness probe fails too.",
+            "the `outrigger-monitor` thread in a thread dump, and at memory use.",
+            "Take a thread dump with jstack, then restart the node if it has not recovered."),
 
     NO_ANSWER(
             "no_answer",
-            "The sidecar of another member does not answer. Its process is down or hangs, or the network does not reach it.",
-            "the process and the log of that member.",
-            "Start the member. If its process runs, look at its log and at the network between the members.",
-            "the member answers."),
+            "Another member's sidecar does not answer.",
+            "that member's process and log.",
+            "Start the member. If it is already running, check its log and the network between the members."),
 
     UNREACHABLE(
             "unreachable",
-            "The cluster does not reach another member, although its sidecar answers.",
-            "/cluster/members here and on that member.",
-            "Let the members reach each other on their data ports: look at firewalls and routes.",
-            "the cluster reaches the member."),
+            "The cluster cannot reach a member, although that member's sidecar answers.",
+            "`/cluster/members`, on this node and on that member.",
+            "Make sure that the members can reach each other's data ports: look at firewalls and routes."),
 
     DOWN(
             "down",
-            "Somebody has declared another member dead, or the cluster has. It goes on without this member.",
-            "/cluster/members. Who declared it dead is in the log outrigger.audit.",
-            "Wait until the cluster has removed the member. To have it back, start it so that it joins again.",
-            "the cluster has removed the member, or it has joined again."),
+            "An operator or the cluster has declared a member dead. The cluster continues without it.",
+            "`/cluster/members` and the `outrigger.audit` log.",
+            "Wait until the cluster has removed the member. To bring it back, start it so that it joins again."),
 
     MISSING_SHARDS(
             "missing_shards",
-            "Shards are available on no member that answers. Their members are down, or their tables are gone.",
-            "missing_shards in /api/v1/status.",
-            "Start the members that are down. If all of them run, restore the tables from the last backup.",
-            "a member serves these shards."),
+            "Some shards are not available on any member that answers.",
+            "`missing_shards` in `/api/v1/status`.",
+            "Start the members that are down. If all members are running, restore the tables from the last backup."),
 
     QUORUM_LOSS(
             "quorum_loss",
-            "Without this node, some shards have no majority: no writes, and no new leader.",
-            "which other members are down or behind, in /cluster/members.",
-            "Do not stop this node. First start the other members that hold these shards.",
-            "enough other voters of these shards run."),
+            "If this node stops, some shards lose their majority and cannot accept writes or elect a leader.",
+            "`/cluster/members`.",
+            "Do not stop this node. First start the other members that hold these shards."),
 
     OFFLINE(
             "offline",
-            "Some shards have no other replica in sync. Without this node, they are unavailable or lose writes.",
-            "recovered_percent in /cluster/restart-safety of the other nodes.",
-            "Do not stop this node. Wait until another replica of these shards is in sync.",
-            "another replica of each of these shards is in sync."),
+            "This node has the only up-to-date replica of some shards. If it stops, they become unavailable or lose writes.",
+            "`recovered_percent` in `/cluster/restart-safety` on the other members.",
+            "Do not stop this node. Wait until another replica of these shards is in sync."),
 
     BELOW_MIN_IN_SYNC(
             "below_min_in_sync",
-            "Without this node, some shards have fewer replicas in sync than they need, and refuse writes.",
-            "recovered_percent in /cluster/restart-safety of the other nodes.",
-            "Do not stop this node. Wait until more replicas of these shards are in sync.",
-            "enough other replicas of these shards are in sync."),
+            "If this node stops, some shards have too few replicas in sync and refuse writes.",
+            "`recovered_percent` in `/cluster/restart-safety` on the other members.",
+            "Do not stop this node. Wait until more replicas of these shards are in sync."),
 
     SINGLE_REPLICA(
             "single_replica",
             "Some shards exist on this node only. They are not available while it is down.",
-            "the ids in single_replica, and shard_names, in /cluster/restart-safety.",
-            "Stop this node only when nobody needs these shards, or add replicas first. Waiting does not help.",
-            "these shards have a replica on another node."),
+            "`single_replica` and `shard_names` in `/cluster/restart-safety`.",
+            "Stop this node only when nobody needs these shards, or add replicas first. Waiting does not help."),
 
     MEMBERS_NOT_READY(
             "members_not_ready",
-            "The members in the list are not ready or are away, so the cluster needs this node.",
-            "/ready?verbose of these members.",
-            "Do not stop this node. First start or repair these members. Take one that cannot be repaired out of the cluster.",
-            "these members are ready again or are out of the cluster. For one that does not answer, the shards decide after 12 s, if there are any."),
+            "Other members are not ready or cannot be reached, so the cluster needs this node.",
+            "`/ready?verbose` on those members. In a cluster with shards, a member that stops answering causes this reason for only 12 seconds. After that, the state of the replicas decides whether a restart is safe.",
+            "Do not stop this node. First start or repair the other members. If a member cannot be repaired, remove it from the cluster."),
 
     LEAVE_FAILED(
             "leave_failed",
-            "The node was told to leave its cluster, and could not. It is still a member, or may be, and takes no traffic.",
-            "the error in the log outrigger.cluster, and /cluster/members on another node.",
-            "Repair what the log names, and send POST /cluster/leave again. To keep the node in the cluster, restart it.",
-            "the node has left, or has been restarted.");
+            "The node failed to leave its cluster. It takes no traffic, but may still be a member.",
+            "the `outrigger.cluster` log, and at `/cluster/members` on another member.",
+            "Fix the error shown in the log, and send POST /cluster/leave again. To keep the node in the cluster, restart it.");
 
     private final String label;
     private final String meaning;
     private final String evidence;
     private final String action;
-    private final String end;
 
-    BuiltInReason(String label, String meaning, String evidence, String action, String end) {
+    BuiltInReason(String label, String meaning, String evidence, String action) {
         this.label = label;
         this.meaning = meaning;
         this.evidence = evidence;
         this.action = action;
-        this.end = end;
     }
 
     /** Returns the reason as responses show it. */
@@ -234,7 +203,7 @@ public enum BuiltInReason {
         return meaning;
     }
 
-    /** Returns what to look at. */
+    /** Returns what to look at, in Markdown. */
     String evidence() {
         return evidence;
     }
@@ -244,8 +213,11 @@ public enum BuiltInReason {
         return action;
     }
 
-    /** Returns when the reason is gone. */
-    String end() {
-        return end;
+    /** Returns what to do on a node that has no other members. */
+    String singleNodeAction() {
+        if (this == SHARDS) {
+            return "If a table is gone, restore it. Otherwise, search the log for shard errors.";
+        }
+        return this == SHARDS_UNAVAILABLE || this == SHARDS_DEGRADED ? "Search the log for shard errors." : action;
     }
 }

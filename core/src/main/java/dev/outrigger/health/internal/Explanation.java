@@ -36,7 +36,7 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
                         .map(Explanation::of);
         return named.orElseGet(() -> switch (reason) {
             case "starting" -> new Explanation("the node has not started yet", BuiltInReason.STARTING);
-            case "draining" -> new Explanation("the node shuts down or leaves its cluster", BuiltInReason.DRAINING);
+            case "draining" -> new Explanation("the node is shutting down or leaving its cluster", BuiltInReason.DRAINING);
             case "monitor_stalled" -> new Explanation("there is no new health report", BuiltInReason.MONITOR_STALLED);
             case SHARDS -> of(report.shards());
             default -> new Explanation("", Optional.empty(), Optional.empty());
@@ -101,7 +101,9 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
     }
 
     private static Explanation of(ShardReport shards) {
-        return new Explanation(describe(shards), cause(shards));
+        BuiltInReason cause = cause(shards);
+        String action = shards.singleNode() ? cause.singleNodeAction() : cause.action();
+        return new Explanation(describe(shards), Optional.of(action), Optional.empty());
     }
 
     /** Only {@link BuiltInReason#SHARDS} advises a restore, so it is for shards that are known not to be open. */
@@ -119,7 +121,7 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
         return counts.allHealthy() ? BuiltInReason.SHARDS : BuiltInReason.SHARDS_DEGRADED;
     }
 
-    /** Returns all of it as one sentence after the other: {@code read-only. Repair the disk. See https://…}. */
+    /** Returns the message, the action and the link as one text: {@code read-only. Repair the disk. See https://…}. */
     public String text() {
         String text = action.map(value -> append(message, value)).orElse(message);
         return link.map(value -> append(text, "See " + value)).orElse(text);
@@ -144,7 +146,7 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
             return fault.orElse("the shard provider has not answered yet");
         }
         if (shards.expired()) {
-            return "their last states are too old"
+            return "the shard states are too old"
                     + fault.map(text -> "; " + text).orElse("");
         }
         ShardCounts counts = shards.counts().get();
@@ -176,7 +178,7 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
         return join(report, report.reasons().stream(), form);
     }
 
-    /** Describes why a node is not healthy, in the same way. */
+    /** Describes why a node is not healthy, in the format of {@link #notReady}. */
     static String notHealthy(HealthReport report, Function<Explanation, String> form) {
         List<CheckReport> fatal =
                 report.checks().stream().filter(CheckReport::failsLiveness).toList();
@@ -189,7 +191,7 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
                 report, Stream.concat(checks, report.shards().degrades() ? Stream.of(SHARDS) : Stream.empty()), form);
     }
 
-    /** Joins the explanations. Those of checks and of a drain have no action, which is in the log already or not needed. */
+    /** Joins the explanations. Omits the action of a check, which is already in the log, and all actions during a drain. */
     private static String join(HealthReport report, Stream<String> reasons, Function<Explanation, String> form) {
         return reasons.map(reason -> {
                     Explanation explanation = of(report, reason);

@@ -105,6 +105,7 @@ public final class FailureWarmUp {
                 false,
                 false,
                 Optional.of(new ShardFault(ShardFault.Kind.HUNG, NAME)),
-                1);
+                1,
+                false);
     }
 }

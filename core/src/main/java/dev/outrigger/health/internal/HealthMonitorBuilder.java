@@ -36,6 +36,7 @@ public final class HealthMonitorBuilder {
     private CheckScope quickScope = CheckScope.LOCAL;
     private BooleanSupplier memberUp = () -> true;
     private ShardRule shardRule = ShardRule.anyAvailable();
+    private boolean singleNode;
 
     @Nullable
     Executor executor;
@@ -132,6 +133,12 @@ public final class HealthMonitorBuilder {
         return this;
     }
 
+    /** Sets whether the node has no other members, which changes the advice about shards. Default: false. */
+    public HealthMonitorBuilder singleNode(boolean single) {
+        singleNode = single;
+        return this;
+    }
+
     /**
      * Sets the executor of the checks. It must have a thread for each concurrent call, since the time that a check
      * waits for a thread counts towards its timeout. The monitor does not close it. Default: threads of the monitor.
@@ -179,7 +186,7 @@ public final class HealthMonitorBuilder {
 
     @Nullable
     ShardPoller shardPoller(PauseAwareClock clock) {
-        return provider == null ? null : new ShardPoller(provider, quickShard, shardRule, clock);
+        return provider == null ? null : new ShardPoller(provider, quickShard, shardRule, singleNode, clock);
     }
 
     Supplier<TrafficRule> trafficRule() {

@@ -28,6 +28,7 @@ final class ShardPoller {
     private final ShardProvider provider;
     private final int quickId;
     private final ShardRule rule;
+    private final boolean singleNode;
     private final PauseAwareClock clock;
 
     /** Set by threads of the host, cleared by the monitor thread. */
@@ -48,10 +49,11 @@ final class ShardPoller {
     private @Nullable ShardFault fault;
     private long failures;
 
-    ShardPoller(ShardProvider provider, int quickId, ShardRule rule, PauseAwareClock clock) {
+    ShardPoller(ShardProvider provider, int quickId, ShardRule rule, boolean singleNode, PauseAwareClock clock) {
         this.provider = provider;
         this.quickId = quickId;
         this.rule = rule;
+        this.singleNode = singleNode;
         this.clock = clock;
     }
 
@@ -97,11 +99,11 @@ final class ShardPoller {
     ShardReport report() {
         Optional<ShardFault> currentFault = Optional.ofNullable(fault);
         if (latest == null) {
-            return new ShardReport(Optional.empty(), Optional.empty(), false, false, currentFault, failures);
+            return new ShardReport(Optional.empty(), Optional.empty(), false, false, currentFault, failures, singleNode);
         }
         ShardPollResult current = expired ? latest.allUnavailable() : latest;
         return new ShardReport(
-                Optional.of(current.counts()), current.quick(), current.ruleHolds(), expired, currentFault, failures);
+                Optional.of(current.counts()), current.quick(), current.ruleHolds(), expired, currentFault, failures, singleNode);
     }
 
     /** Runs on a check thread, since {@code onChange} may hang or throw too. */

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param expired whether the states are so old that every shard counts as unavailable
  * @param fault why the last refresh failed; else empty
  * @param failures how many refreshes have failed since the monitor was built
+ * @param singleNode whether the node has no other members, so that advice must not mention any
  */
 public record ShardReport(
         Optional<ShardCounts> counts,
@@ -20,10 +21,11 @@ public record ShardReport(
         boolean ruleHolds,
         boolean expired,
         Optional<ShardFault> fault,
-        long failures) {
+        long failures,
+        boolean singleNode) {
 
     static final ShardReport NO_PROVIDER =
-            new ShardReport(Optional.of(ShardCounts.NONE), Optional.empty(), true, false, Optional.empty(), 0);
+            new ShardReport(Optional.of(ShardCounts.NONE), Optional.empty(), true, false, Optional.empty(), 0, false);
 
     /** Tells whether the shards make the node degraded. */
     public boolean degrades() {

@@ -36,9 +36,10 @@ final class TransitionLog {
                 .log(message(member, change));
     }
 
-    /** Returns a text such as {@code node-1: check:disk is unhealthy: read-only}. */
+    /** Returns a text such as {@code node-1: check:disk is unhealthy: read-only} or {@code node-1: the node is ready}. */
     static String message(String member, Transition change) {
-        String message = member + ": " + change.subject() + " is " + change.to();
+        String subject = change.subject().startsWith("check:") ? change.subject() : "the node";
+        String message = member + ": " + subject + " is " + change.to().replace('_', ' ');
         return change.explanation().isEmpty() ? message : message + ": " + change.explanation();
     }
 }

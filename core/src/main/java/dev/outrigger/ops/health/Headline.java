@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  */
 record Headline(String text, String line) {
 
-    /** Returns that of the first line that has one. */
+    /** Returns the headline of the first line that has one. */
     static Optional<Headline> of(Map<String, Supplier<String>> lines) {
         return lines.entrySet().stream()
                 .map(line -> of(line.getKey(), line.getValue()))

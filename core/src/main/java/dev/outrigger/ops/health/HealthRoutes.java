@@ -179,8 +179,8 @@ public final class HealthRoutes {
                 "monitor_stalled: " + Explanation.of(report, "monitor_stalled").text();
         switch (report.monitor()) {
             case RUNNING -> LOG.info("{}: the health monitor reports again", nodeId);
-            case STALLED -> LOG.warn("{}: ready is not_ready: {}", nodeId, reason);
-            case DEAD -> LOG.error("{}: health is unhealthy: {}", nodeId, reason);
+            case STALLED -> LOG.warn("{}: the node is not ready: {}", nodeId, reason);
+            case DEAD -> LOG.error("{}: the node is unhealthy: {}", nodeId, reason);
         }
     }
 

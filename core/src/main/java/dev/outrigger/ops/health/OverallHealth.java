@@ -35,7 +35,7 @@ record OverallHealth(OverallStatus status, String message) {
 
     private static Optional<OverallHealth> error(HealthReport report) {
         if (report.shards().fault().isPresent()) {
-            return Optional.of(new OverallHealth(OverallStatus.ERROR, "The shards' provider fails"));
+            return Optional.of(new OverallHealth(OverallStatus.ERROR, "The shard states cannot be read"));
         }
         if (report.started() && report.shards().isEmpty() && !report.shards().ruleHolds()) {
             return Optional.of(new OverallHealth(OverallStatus.ERROR, "No shard is open here"));

@@ -65,7 +65,7 @@ final class StatusProblems {
         return of(MemberProblem.in(report), report, nodeId, cluster, leaveHasFailed);
     }
 
-    /** Returns the same, given the problems of the report. */
+    /** Returns all problems, for a caller that has already extracted the report's own problems. */
     static List<Entry> of(
             List<MemberProblem> reported,
             HealthReport report,

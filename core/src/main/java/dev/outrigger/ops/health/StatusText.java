@@ -32,16 +32,16 @@ import java.util.function.Supplier;
  *
  * <pre>
  *   DEGRADED  n3 does not answer; 4 shards have lost a replica
- *   do        n3: Start the member. If its process runs, look at its log and at the network between the members.
+ *   do        n3: Start the member. If it is already running, check its log and the network between the members.
  *
  *   node      n1, version 1.2, up for 3h12m, ready
- *   members   n1 is healthy and ready, leads 2 shards, must not go down now (this node)
- *             n2 is healthy and ready, leads 2 shards, must not go down now
+ *   members   n1 is healthy and ready, leads 2 shards, not safe to restart (this node)
+ *             n2 is healthy and ready, leads 2 shards, not safe to restart
  *             n3 does not answer
- *   checks    6, all well
- *   shards    4 here, all well
+ *   checks    6, all healthy
+ *   shards    4 here, all healthy
  *   backup    the last one that this node remembers was completed 20 h ago
- *   jobs      none runs
+ *   jobs      none running
  *   sidecar   Outrigger x.y.z
  *   see       /ready?verbose for the checks, and / for all routes
  * </pre>
@@ -102,7 +102,7 @@ public final class StatusText implements Handler {
                         report,
                         OverallHealth.of(report).status(),
                         Headline.of(lines).isPresent()),
-                "reasons are for callers with read permission");
+                "details need read permission");
         table.addBlank();
         addNode(table, report, DetailLevel.SUMMARY);
         table.addAll("checks", checks(report, DetailLevel.SUMMARY));
@@ -215,14 +215,14 @@ public final class StatusText implements Handler {
         // A member that only misses the replicas of another one says "degraded", and is well.
         boolean well = cluster.problems().stream()
                 .noneMatch(problem -> problem.address().equals(row.address()));
-        String health = row.summary().map(summary -> summary.health().label()).orElse("there");
+        String health = row.summary().map(summary -> summary.health().label()).orElse("up");
         return row.address() + " is " + (well ? OverallStatus.HEALTHY.label() : health)
                 + row.summary()
                         .flatMap(MemberSummary::details)
                         .map(StatusText::describe)
                         .orElse("")
                 + row.isRestartSafe()
-                        .map(safe -> safe ? ", can go down now" : ", must not go down now")
+                        .map(safe -> safe ? ", safe to restart" : ", not safe to restart")
                         .orElse("");
     }
 
@@ -239,7 +239,7 @@ public final class StatusText implements Handler {
                 .filter(check -> check.status() != CheckStatus.HEALTHY)
                 .map(check -> describe(check, detailLevel))
                 .toList();
-        return lines.isEmpty() ? List.of(report.checks().size() + ", all well") : lines;
+        return lines.isEmpty() ? List.of(report.checks().size() + ", all healthy") : lines;
     }
 
     private static String describe(CheckReport check, DetailLevel detailLevel) {
@@ -256,7 +256,7 @@ public final class StatusText implements Handler {
                 && report.shards().counts().filter(ShardCounts::allHealthy).isPresent();
         int active = report.shards().counts().map(ShardCounts::active).orElse(0);
         return well
-                ? active + " here, all well"
+                ? active + " here, all healthy"
                 : Explanation.of(report, "shards").message();
     }
 

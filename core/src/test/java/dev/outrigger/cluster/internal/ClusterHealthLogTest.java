@@ -46,6 +46,6 @@ class ClusterHealthLogTest {
         checkWithout();
         assertThat(events.messages())
                 .containsExactly(
-                        "WARN node-1: in the cluster: n3 is unreachable", "INFO node-1: the other members are well");
+                        "WARN node-1: in the cluster: n3 is unreachable", "INFO node-1: the other members are healthy");
     }
 }

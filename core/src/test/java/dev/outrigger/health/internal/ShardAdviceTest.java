@@ -37,6 +37,16 @@ class ShardAdviceTest {
     }
 
     @Test
+    void onlyAMemberOfAClusterIsToldToStartOtherMembers() {
+        for (ShardStatus status : List.of(ShardStatus.DEGRADED, ShardStatus.UNAVAILABLE)) {
+            ManualMonitor single = new ManualMonitor(HealthMonitor.builder().shards(withShard(status)).singleNode(true));
+            single.runDueChecks();
+            assertThat(advice(single)).doesNotContain("members", "restore");
+            assertThat(advice(polled(withShard(status)))).contains("members");
+        }
+    }
+
+    @Test
     void shardsThatAreGoneMayNeedARestore() {
         assertThat(advice(polled(ShardProvider.of(4, List::of)))).contains("restore");
     }

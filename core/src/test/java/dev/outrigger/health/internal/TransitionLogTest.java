@@ -49,8 +49,8 @@ class TransitionLogTest {
         assertThat(lines(monitor))
                 .containsExactly(
                         "WARN node-1: check:disk is unhealthy: read-only",
-                        "WARN node-1: health is degraded: check:disk: read-only",
-                        "WARN node-1: ready is not_ready: check:disk: read-only");
+                        "WARN node-1: the node is degraded: check:disk: read-only",
+                        "WARN node-1: the node is not ready: check:disk: read-only");
     }
 
     @Test
@@ -62,8 +62,8 @@ class TransitionLogTest {
         assertThat(lines(monitor))
                 .containsExactly(
                         "ERROR node-1: check:disk is unhealthy: a worker died",
-                        "ERROR node-1: health is unhealthy: check:disk: a worker died",
-                        "WARN node-1: ready is not_ready: check:disk: a worker died");
+                        "ERROR node-1: the node is unhealthy: check:disk: a worker died",
+                        "WARN node-1: the node is not ready: check:disk: a worker died");
     }
 
     @Test
@@ -109,10 +109,10 @@ class TransitionLogTest {
         assertThat(lines(monitor))
                 .containsExactly(
                         "INFO node-1: check:disk is healthy",
-                        "INFO node-1: health is healthy",
-                        "INFO node-1: ready is ready",
-                        "INFO node-1: lifecycle is draining",
-                        "INFO node-1: ready is not_ready: draining: the node shuts down or leaves its cluster");
+                        "INFO node-1: the node is healthy",
+                        "INFO node-1: the node is ready",
+                        "INFO node-1: the node is draining",
+                        "INFO node-1: the node is not ready: draining: the node is shutting down or leaving its cluster");
     }
 
     @Test
@@ -123,9 +123,9 @@ class TransitionLogTest {
         monitor.advanceAndRun(Duration.ofSeconds(1));
         assertThat(lines(monitor))
                 .containsExactly(
-                        "WARN node-1: ready is not_ready: gate:restoring: table orders. "
+                        "WARN node-1: the node is not ready: gate:restoring: table orders. "
                                 + BuiltInReason.RESTORING.action(),
-                        "WARN node-1: health is degraded: shards: 1 of 1 here unavailable. "
+                        "WARN node-1: the node is degraded: shards: 1 of 1 here unavailable. "
                                 + BuiltInReason.SHARDS_UNAVAILABLE.action());
     }
 }

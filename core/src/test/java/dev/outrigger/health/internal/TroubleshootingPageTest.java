@@ -32,8 +32,11 @@ class TroubleshootingPageTest {
             text.append(reason.meaning()).append("\n\n");
             text.append("- **Look at** ").append(reason.evidence()).append('\n');
             text.append("- **Do:** ").append(reason.action()).append('\n');
-            text.append("- **Green again** when ").append(reason.end()).append('\n');
         }
-        return text.toString();
+        return text.toString()
+                .replace("within 5 seconds", "within 5 seconds<!--SidecarAssembly.FILE_INTERVAL-->")
+                .replace("After 15 seconds", "After 15 seconds<!--ShardPoller.MAX_AGE-->")
+                .replace("After 1 minute", "After 1 minute<!--ProbeResponseCache.DEAD_NANOS-->")
+                .replace("only 12 seconds", "only 12 seconds<!--ClusterHealthCheck.NEWLY_AWAY_NANOS-->");
     }
 }

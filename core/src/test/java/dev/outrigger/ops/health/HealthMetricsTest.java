@@ -53,7 +53,8 @@ class HealthMetricsTest {
                     true,
                     false,
                     Optional.empty(),
-                    3),
+                    3,
+                    false),
             new TrafficRule(CheckScope.LOCAL, true));
 
     private final RequestMetrics requests = new RequestMetrics("outrigger", List.of("GET"));

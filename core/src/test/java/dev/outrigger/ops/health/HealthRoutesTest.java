@@ -252,7 +252,7 @@ class HealthRoutesTest {
                         "200 [+]engine ok\n[-]disk failed: reason withheld (livez does not depend on it)\nlivez check passed\n");
         client.monitor.healthMonitor.drain();
         assertThat(client.get("/ready?verbose&only=engine"))
-                .isEqualTo("503 [+]engine ok\n[-]draining failed: the node shuts down or leaves its cluster. "
+                .isEqualTo("503 [+]engine ok\n[-]draining failed: the node is shutting down or leaving its cluster. "
                         + BuiltInReason.DRAINING.action() + "\nready check failed\n");
     }
 

@@ -79,7 +79,7 @@ class OverallHealthTest {
     void aProviderThatFailsIsAnError() {
         shards.failWith(new IllegalStateException("secret"));
         monitor.runDueChecks();
-        assertThat(health()).isEqualTo(new OverallHealth(OverallStatus.ERROR, "The shards' provider fails"));
+        assertThat(health()).isEqualTo(new OverallHealth(OverallStatus.ERROR, "The shard states cannot be read"));
     }
 
     private OverallHealth health() {

@@ -127,7 +127,7 @@ class StalledMonitorTest {
         client.lane.failOnce();
         client.advance(Duration.ofSeconds(1));
         client.lane.runAll();
-        assertThat(events.lines()).anyMatch(line -> line.startsWith("WARN node0: ready is not_ready: monitor_stalled"));
+        assertThat(events.lines()).anyMatch(line -> line.startsWith("WARN node0: the node is not ready: monitor_stalled"));
     }
 
     @Test
@@ -141,8 +141,8 @@ class StalledMonitorTest {
         String reason = "monitor_stalled: there is no new health report. " + BuiltInReason.MONITOR_STALLED.action();
         assertThat(events.lines())
                 .contains(
-                        "WARN node0: ready is not_ready: " + reason,
-                        "ERROR node0: health is unhealthy: " + reason,
+                        "WARN node0: the node is not ready: " + reason,
+                        "ERROR node0: the node is unhealthy: " + reason,
                         "INFO node0: the health monitor reports again");
     }
 }

@@ -55,7 +55,7 @@ class StatusProblemsTest {
         ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder().shards(shards));
         monitor.runDueChecks();
         shards.failWith(new IllegalStateException("disk is read-only"));
-        for (String message : List.of("", "their last states are too old; ")) {
+        for (String message : List.of("", "the shard states are too old; ")) {
             monitor.advanceAndRun(Duration.ofSeconds(10));
             assertThat(StatusProblems.of(monitor.report(), "n1", Optional.empty(), false))
                     .extracting(StatusProblems.Entry::problem)

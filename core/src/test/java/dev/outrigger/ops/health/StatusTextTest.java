@@ -76,14 +76,14 @@ class StatusTextTest {
                         new MemberRow("n3", MemberStatus.DOWN, true, Optional.empty()))));
         assertThat(get()).isEqualTo("""
                 200 DEGRADED  n2 does not answer
-                do        n2: Start the member. If its process runs, look at its log and at the network between the members.
+                do        n2: Start the member. If it is already running, check its log and the network between the members.
 
                 node      n1, version 1.2, up for 0s, ready
-                members   n1 is healthy and ready, leads 1 shard, must not go down now (this node)
+                members   n1 is healthy and ready, leads 1 shard, not safe to restart (this node)
                           n2 does not answer
                           n3 is down
-                checks    1, all well
-                shards    1 here, all well
+                checks    1, all healthy
+                shards    1 here, all healthy
                 backup    the last one was completed 20 h ago
                 see       /ops/ready?verbose for the checks, and /ops/ for all routes
                 """);
@@ -93,7 +93,7 @@ class StatusTextTest {
     void aNodeThatIsHealthyAndNotReadySaysWhy() {
         assertThat(get()).startsWith("""
                 200 NOT READY starting: the node has not started yet
-                do        n1: Wait. If the progress stands still, look for the cause in the log of the node.
+                do        n1: Wait. If there is no progress, look for the cause in the node's log.
                 """);
     }
 
@@ -124,9 +124,9 @@ class StatusTextTest {
                 monitor::report,
                 Optional::empty,
                 () -> false,
-                Map.of("note", () -> "", "jobs", () -> "none runs"));
+                Map.of("note", () -> "", "jobs", () -> "none running"));
         assertThat(ProbeClient.responseText(text.handle(FakeRequest.get("/?verbose"))))
-                .contains("\njobs      none runs\n")
+                .contains("\njobs      none running\n")
                 .doesNotContain("note");
     }
 
@@ -140,10 +140,10 @@ class StatusTextTest {
         assertThat(ProbeClient.responseText(failed.handle(FakeRequest.get("/?verbose"))))
                 .startsWith("""
                         200 NOT READY the node could not leave its cluster
-                        do        n1: Repair what the log names, and send POST /cluster/leave again.""");
+                        do        n1: Fix the error shown in the log, and send POST /cluster/leave again.""");
     }
 
-    /** While the last states still count, the shards were "all well" below an error about them. */
+    /** While the last states still count, the shards were "all healthy" below an error about them. */
     @Test
     void aShardProviderThatFailsIsNotAllWell() {
         recovery.open();
@@ -151,7 +151,7 @@ class StatusTextTest {
         shards.failWith(new IllegalStateException("the catalog is gone"));
         monitor.advanceAndRun(Duration.ofSeconds(1));
         assertThat(get())
-                .startsWith("200 ERROR     The shards' provider fails\n")
+                .startsWith("200 ERROR     The shard states cannot be read\n")
                 .contains("\nshards    the shard provider fails: the catalog is gone\n");
     }
 
@@ -164,7 +164,7 @@ class StatusTextTest {
                 do        n1: Free space
                 """).contains("checks    disk is unhealthy: full: /var/data\n");
         assertThat(get(FakeRequest.get("/?verbose").anonymous())).isEqualTo("""
-                200 DEGRADED  reasons are for callers with read permission
+                200 DEGRADED  details need read permission
 
                 node      n1, version 1.2, up for 0s, not ready
                 checks    disk is unhealthy

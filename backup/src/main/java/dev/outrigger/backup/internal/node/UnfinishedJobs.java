@@ -1,12 +1,17 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.catalog.ReadableUnits;
+import dev.outrigger.backup.internal.jobs.GcTask;
+import dev.outrigger.backup.internal.jobs.RehearsalTask;
+import dev.outrigger.backup.internal.jobs.VerifyTask;
+import dev.outrigger.backup.internal.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.task.TaskQuery;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskState;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +25,7 @@ public final class UnfinishedJobs {
 
     private UnfinishedJobs() {}
 
-    /** Returns a line such as {@code restore runs: table orders, 13 of 16 shards, 40 s left}. Reads no file. */
+    /** Returns a line such as {@code restore is running: table orders, 13 of 16 shards, 40 s left}. Reads no file. */
     public static String describe(TaskQueue queue) {
         List<Task> jobs = Stream.of(TaskState.RUNNING, TaskState.PENDING)
                 .flatMap(state ->
@@ -28,7 +33,7 @@ public final class UnfinishedJobs {
                 .sorted(Comparator.comparingInt(UnfinishedJobs::rank).thenComparing(Task::due))
                 .toList();
         if (jobs.isEmpty()) {
-            return "none runs";
+            return "none running";
         }
         return jobs.stream().limit(SHOWN).map(job -> describe(job, queue.now())).collect(Collectors.joining("; "))
                 + (jobs.size() > SHOWN ? "; and more" : "");
@@ -44,11 +49,29 @@ public final class UnfinishedJobs {
 
     private static String describe(Task job, Instant now) {
         if (job.state() == TaskState.RUNNING) {
-            return job.type() + " runs" + describe(job.progress());
+            return name(job) + " is running" + describe(job.progress());
         }
-        String time = job.due().isAfter(now) ? " until " + job.due().truncatedTo(ChronoUnit.SECONDS) : "";
-        return job.type() + " waits" + time
+        String time = job.due().isAfter(now) ? " until " + ReadableUnits.time(job.due()) : "";
+        return name(job) + " waits" + time
                 + job.lastError().map(error -> ": " + error).orElse("");
+    }
+
+    private static String name(Task job) {
+        return switch (job.type()) {
+            case BackupScheduler.TYPE -> "next " + ScheduledJob.of(job).map(next -> name(next.kind())).orElse("scheduled job");
+            case GcTask.TYPE -> "cleanup";
+            case RehearsalTask.TYPE -> "test restore";
+            case VerifyTask.TYPE, VerifyTask.TYPE_OF_ALL -> "verification";
+            default -> job.type();
+        };
+    }
+
+    private static String name(ScheduledJob.Kind kind) {
+        return switch (kind) {
+            case BACKUP, REPAIR -> "backup";
+            case SCRUB -> "verification";
+            case PROVE -> "test restore";
+        };
     }
 
     private static String describe(TaskProgress progress) {

@@ -2,16 +2,15 @@ package dev.outrigger.backup.internal.replacement;
 
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.EntryStatus;
+import dev.outrigger.backup.internal.catalog.ReadableUnits;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -19,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells an operator which backups a replacement may need. Immutable.
+ * The replacement notice, which tells an operator which backups a node with a new disk may need. Immutable.
  *
  * @param since when the state directory was created
  * @param backups the last good older backup of some writers, the largest first, since those of an earlier replacement are empty
@@ -80,7 +79,7 @@ public record ReplacementNote(
         return own.map(any -> "This node may have lost its data");
     }
 
-    /** Returns the note as whole sentences. */
+    /** Returns the notice as whole sentences. */
     public String message() {
         StringJoiner text = new StringJoiner(" ");
         Map<String, List<BackupEntry>> byWriter = backups.stream()
@@ -90,20 +89,20 @@ public record ReplacementNote(
                         Collectors.toList()));
         byWriter.forEach((writer, its) -> text.add(condition(writer) + ", restore its backup " + describe(its) + "."));
         if (backups.size() > 1) {
-            text.add("Compare their sizes: the backups of an earlier replacement may be empty.");
+            text.add("Compare their sizes: a backup that was made after an earlier disk loss may be empty.");
         }
         if (moreWriters > 0) {
-            text.add("The list of backups has those of more writers: " + moreWriters + ".");
+            text.add("Other nodes with backups, not shown here: " + moreWriters + ".");
         }
         if (unreadable > 0) {
             text.add("Backups that this node cannot read: " + unreadable
                     + (own.isPresent()
                             ? ". Give it the signing key with which they were made."
-                            : ". If it replaces their writer, give it the signing key of that writer."));
+                            : ". If it replaces the node that made them, give it that node's signing key."));
         }
-        own.ifPresent(any -> text.add("If no data is missing, dismiss this note."));
-        return text.add("This node has started with a new state directory at " + seconds(since)
-                        + ", so its own backups since then may be empty.")
+        own.ifPresent(any -> text.add("If no data is missing, dismiss this notice."));
+        return text.add("This node started with a new state directory at " + ReadableUnits.time(since)
+                        + ", so the backups that it has made since then may be empty.")
                 .toString();
     }
 
@@ -113,7 +112,7 @@ public record ReplacementNote(
                 : "If this node replaces " + writer;
     }
 
-    /** A newer backup of only some tables is no alternative, but comes on top. */
+    /** A newer backup of only some tables must be restored after the wider backup, not instead of it. */
     private static String describe(List<BackupEntry> ofWriter) {
         List<BackupEntry> widestFirst = ofWriter.stream()
                 .sorted(Comparator.comparingInt(backup -> -backup.tables().size()))
@@ -130,17 +129,13 @@ public record ReplacementNote(
 
     private static String describe(BackupEntry backup) {
         return backup.id().clientId() + " (" + (backup.status() == EntryStatus.PARTIAL ? "partial, " : "") + "made "
-                + seconds(time(backup)) + ", " + backup.tables().size()
+                + ReadableUnits.time(time(backup)) + ", " + backup.tables().size()
                 + (backup.tables().size() == 1 ? " table, " : " tables, ")
-                + String.format(Locale.ROOT, "%,d", backup.sizeBytes().orElse(0)) + " bytes, at " + backup.location()
+                + ReadableUnits.size(backup.sizeBytes().orElse(0)) + ", at " + backup.location()
                 + ")";
     }
 
-    private static Instant seconds(Instant time) {
-        return time.truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    /** Writes the fields of the note. */
+    /** Writes the fields of the notice. */
     public void write(JsonWriter json) {
         json.field("message", message())
                 .field("since", since)

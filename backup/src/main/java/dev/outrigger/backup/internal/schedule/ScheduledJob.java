@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.calendar.Schedule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlannedTimes;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.task.Task;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,6 +50,11 @@ public record ScheduledJob(Kind kind, Location location) {
         String label() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /** Returns the job that a task of the schedule will start; empty if its payload cannot be read. */
+    public static Optional<ScheduledJob> of(Task task) {
+        return PlannedRun.of(task).map(PlannedRun::job);
     }
 
     public String encode() {

@@ -33,6 +33,7 @@ class UnfinishedJobsTest {
                 whileRunning.add(line());
                 return TaskResult.of(json -> json.field("status", "completed"));
             })
+            .type("schedule", TaskOptions.defaults(), context -> TaskResult.none())
             .type("backup", TaskOptions.defaults(), context -> {
                 throw TaskFailure.waiting("the store does not answer", new IOException("refused"));
             }));
@@ -43,19 +44,19 @@ class UnfinishedJobsTest {
 
     @Test
     void aRunningJobIsShownWithItsProgress() {
-        assertThat(line()).isEqualTo("none runs");
+        assertThat(line()).isEqualTo("none running");
         jobs.enqueue("restore", "");
         assertThat(line()).isEqualTo("restore waits");
         jobs.tick();
-        assertThat(whileRunning).containsExactly("restore runs: table orders, 13 of 16 shards, 40 s left");
-        assertThat(line()).isEqualTo("none runs");
+        assertThat(whileRunning).containsExactly("restore is running: table orders, 13 of 16 shards, 40 s left");
+        assertThat(line()).isEqualTo("none running");
     }
 
     @Test
     void aJobThatWaitsSaysForWhatThereAndInOneLineOfTheLog() {
         String id = jobs.enqueue("backup", "").id().value();
         jobs.tick();
-        assertThat(line()).isEqualTo("backup waits until 2026-11-21T12:00:10Z: the store does not answer");
+        assertThat(line()).isEqualTo("backup waits until 2026-11-21 12:00:10 UTC: the store does not answer");
         jobs.clock().advance(Duration.ofSeconds(10));
         assertThat(line()).isEqualTo("backup waits: the store does not answer");
         assertThat(log.lines())
@@ -74,7 +75,17 @@ class UnfinishedJobsTest {
         }
         assertThat(line())
                 .startsWith(
-                        "backup waits until 2026-11-21T12:00:10Z: the store does not answer; restore waits until 2100-01-01T03:00:00Z; ");
+                        "backup waits until 2026-11-21 12:00:10 UTC: the store does not answer; restore waits until 2100-01-01 03:00:00 UTC; ");
+    }
+
+    @Test
+    void aScheduledJobIsNamedByWhatItWillDo() {
+        Instant due = Instant.parse("2100-01-01T03:00:00Z");
+        jobs.queue().enqueue(TaskRequest.of("schedule", "backup s3://bucket/kv").due(due));
+        jobs.queue().enqueue(TaskRequest.of("schedule", "prove s3://bucket/kv").due(due.plusSeconds(60)));
+        assertThat(line())
+                .isEqualTo("next backup waits until 2100-01-01 03:00:00 UTC; "
+                        + "next test restore waits until 2100-01-01 03:01:00 UTC");
     }
 
     @Test

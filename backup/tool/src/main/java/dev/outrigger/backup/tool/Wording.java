@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.EntryStatus;
+import dev.outrigger.backup.internal.catalog.ReadableUnits;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.spi.TableName;
@@ -9,8 +10,6 @@ import dev.outrigger.json.JsonWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -23,20 +22,10 @@ final class Wording {
     /** The number of names in a message. */
     static final int MAX_NAMES = 10;
 
-    private static final List<String> UNITS = List.of("kB", "MB", "GB", "TB", "PB", "EB");
-
     private Wording() {}
 
     static String size(long bytes) {
-        if (bytes < 1_000) {
-            return bytes + " B";
-        }
-        int unit = 0;
-        double value = bytes / 1e3;
-        for (; value >= 999.95; value /= 1e3) {
-            unit++;
-        }
-        return String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(unit));
+        return ReadableUnits.size(bytes);
     }
 
     /** Always in UTC, as in ids and in the answers of a node. */

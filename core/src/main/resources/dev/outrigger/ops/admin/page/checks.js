@@ -19,7 +19,7 @@ export function render({ health, changes }) {
     const failing = checks.filter(([, check]) => check.status !== 'healthy');
     const passing = checks.filter(([, check]) => check.status === 'healthy');
     return [
-        failing.length > 0 && table('failing', 'Not well', failing),
+        failing.length > 0 && table('failing', 'Checks with a problem', failing),
         passing.length > 0 && h('details', { id: 'passing', open: failing.length === 0 },
             h('summary', {}, `${count(passing.length, 'check')} without a problem`),
             table('passing-checks', null, passing)),
@@ -30,7 +30,7 @@ export function render({ health, changes }) {
 const table = (id, caption, checks) =>
     h('table', { id, class: 'cards' },
         caption && h('caption', {}, caption),
-        h('thead', {}, h('tr', {}, ['Check', 'State', 'What it says'].map(name => h('th', { scope: 'col' }, name)))),
+        h('thead', {}, h('tr', {}, ['Check', 'State', 'Details'].map(name => h('th', { scope: 'col' }, name)))),
         h('tbody', {}, checks.map(([name, check]) =>
             h('tr', {},
                 h('th', { scope: 'row' }, name),
@@ -50,7 +50,7 @@ const state = check => (['hung', 'stale'].includes(check.status)
 
 const stack = (name, { details }) =>
     details?.stack && h('details', { id: `stack-${name}` },
-        h('summary', {}, 'Where it hangs'),
+        h('summary', {}, 'Stack trace'),
         h('pre', { tabindex: '0' }, [details.stack].flat().join('\n')));
 
 /** Returns the last changes for the overview, without the first result of each check. */
@@ -67,5 +67,5 @@ const recentChanges = (caption, transitions) =>
         h('tbody', {}, transitions.reverse().map(change =>
             h('tr', {},
                 h('td', { class: 'soft' }, h('time', { datetime: change.time, title: dateTime(change.time) }, ago(change.time))),
-                h('th', { scope: 'row' }, change.subject.replace('check:', '')),
-                h('td', { class: 'wide' }, `${change.from} → ${change.to}`, change.reason && h('p', { class: 'soft' }, change.reason))))));
+                h('th', { scope: 'row' }, change.subject === 'ready' ? 'readiness' : change.subject.replace('check:', '')),
+                h('td', { class: 'wide' }, `${change.from} → ${change.to}`.replaceAll('_', ' '), change.reason && h('p', { class: 'soft' }, change.reason))))));

@@ -2,9 +2,11 @@
 
 import { h } from './dom.js';
 
+const UNKNOWN = ['Unknown', 'There is no information about replicas.'];
+
 export const facts = state =>
     h('dl', { id: 'facts' },
-        fact('May be restarted', ...restart(state.status, state.safety)),
+        fact('Safe to restart?', ...restart(state.status, state.safety)),
         state.extension?.facts(state).map(each => fact(...each)));
 
 const fact = (name, value, note, link) =>
@@ -17,13 +19,15 @@ function restart({ cluster }, safety) {
     if (nodes.length < 2) {
         const isSafe = safety?.safe ?? nodes[0]?.restart_safe;
         if (isSafe == null) {
-            return ['Unknown', 'the sidecar cannot tell'];
+            return UNKNOWN;
         }
-        return isSafe ? ['Yes', 'this node may go down'] : ['Not now', safety?.problems?.[0]?.message];
+        return isSafe ? ['Yes', 'There is no replica to wait for.'] : ['No', safety?.problems?.[0]?.message];
     }
     const names = list => list.map(node => node.address).join(', ');
     const safe = nodes.filter(node => node.restart_safe);
-    return safe.length === nodes.length
-        ? ['Any member', 'one at a time']
-        : [names(safe) || 'None now', `keep ${names(nodes.filter(node => node.answers && !node.restart_safe))} running`];
+    if (safe.length === nodes.length) {
+        return ['Yes, any member', 'Restart one at a time.'];
+    }
+    const needed = nodes.filter(node => node.answers && !node.restart_safe);
+    return [safe.length > 0 ? `Only ${names(safe)}` : 'No', needed.length > 0 && `Keep ${names(needed)} running.`];
 }

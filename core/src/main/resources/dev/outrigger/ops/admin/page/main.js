@@ -62,7 +62,7 @@ async function refresh() {
         await load({ status: `${ADMIN}status` }, PATIENCE_SECONDS);
     }
     if (state.status && state.status.headline !== headline && extension) {
-        load(extension.documents()); // They have the note that explains it.
+        load(extension.documents()); // They have the replacement notice that explains it.
     }
     if (!state.status) {
         await load({ ready: 'ready' }, PATIENCE_SECONDS);
@@ -137,7 +137,7 @@ function render() {
 }
 
 const nodeName = status =>
-    status && h('span', {}, status.node_id, h('small', {}, `${status.version}, up ${duration(status.uptime_seconds)}`));
+    status && h('span', {}, status.node_id, h('small', {}, status.version !== 'unknown' && `version ${status.version}, `, `up ${duration(status.uptime_seconds)}`));
 
 const isHere = view => view.isHere?.(state) ?? true;
 

@@ -26,7 +26,7 @@ function begin(node) {
     const reason = /** @type {HTMLInputElement} */ (h('input', { id: 'maintenance-reason', autocomplete: 'off', required: true }));
     ask(`Take ${node} out of traffic?`, 'Begin maintenance', () => send('POST', PATH, { reason: reason.value }), [
         h('p', {}, 'The node keeps running, but is not ready until you end the maintenance or it restarts. '
-            + 'Load balancers stop sending to it, even if it is their last node. Clients that connect directly stay.'),
+            + 'Load balancers stop sending it traffic, even if it is their last node. Clients that connect directly are not affected.'),
         h('label', { for: reason.id }, 'Reason, which other operators will read'),
         reason,
     ]);

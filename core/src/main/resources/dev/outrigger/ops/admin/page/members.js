@@ -14,7 +14,7 @@ export const pagesOfMembers = connections =>
 export const members = ({ status: { cluster }, connections }) =>
     h('table', { id: 'members', class: 'cards' },
         h('caption', {}, 'Members'),
-        h('thead', {}, h('tr', {}, ['Member', 'Health', 'Traffic', 'Shards', 'Restart'].map(name => h('th', { scope: 'col' }, name)))),
+        h('thead', {}, h('tr', {}, ['Member', 'Health', 'Traffic', 'Shards', 'Safe to restart'].map(name => h('th', { scope: 'col' }, name)))),
         h('tbody', {}, cluster.nodes.map(node => row(cluster, node, pagesOfMembers(connections)[node.address]))));
 
 function row({ self, not_well }, node, page) {
@@ -28,7 +28,7 @@ function row({ self, not_well }, node, page) {
         h('td', {}, word(!node.answers ? 'silent' : isAway ? 'unreachable' : isFine ? 'healthy' : node.health)),
         h('td', { class: node.ready === false && !isAway ? null : 'fine' }, isAway ? UNKNOWN : traffic(node)),
         h('td', {}, isAway ? UNKNOWN : shards(node, isFine)),
-        h('td', { 'data-label': 'restart' }, isAway ? UNKNOWN : restart(node)));
+        h('td', { 'data-label': 'safe to restart' }, isAway ? UNKNOWN : restart(node)));
 }
 
 const traffic = ({ ready }) => (ready == null ? UNKNOWN : ready ? 'ready' : 'not ready');
@@ -37,7 +37,7 @@ function shards({ leading, open, impaired }, isFine) {
     if (open == null) {
         return UNKNOWN;
     }
-    return `leads ${leading} of ${open}${impaired ? `, ${impaired} ${isFine ? 'lack a replica' : 'not well'}` : ''}`;
+    return `leads ${leading} of ${open}${impaired ? `, ${impaired} ${isFine ? 'missing a replica' : 'with a problem'}` : ''}`;
 }
 
 const restart = ({ restart_safe: safe }) => (safe == null ? UNKNOWN : safe ? 'yes' : h('b', { class: 'no' }, 'no'));

@@ -18,7 +18,7 @@ export function render(state) {
     }
     return [
         problems(state),
-        state.status && state.extension?.note(state),
+        state.status && state.extension?.notice(state),
         state.status?.maintenance && maintenance(state.status),
         state.status && facts(state),
         state.status?.cluster?.nodes.length > 1 && members(state),
@@ -32,8 +32,8 @@ export function render(state) {
 /** Tells where to go on while this node does not answer. */
 const otherMembers = pages =>
     h('p', { class: 'note next' },
-        'Look whether its process runs, and at its log. ',
-        Object.keys(pages).length > 0 && 'The other members know more: ',
+        'Check that the process is running, and read its log. ',
+        Object.keys(pages).length > 0 && 'Or open the page of another member: ',
         Object.entries(pages).map(([name, page]) => [h('a', { href: page }, name), ' ']));
 
 function passingChecks({ checks }) {

@@ -40,13 +40,13 @@ export function render(state, after) {
     const ids = summary?.shards ?? withoutCluster(health, unavailable, degraded);
     return [
         ids && h('figure', {},
-            h('figcaption', {}, `${count(ids.total, 'shard')}, ${health.active_shards.toLocaleString('en')} of them open on this node, as it sees them`),
+            h('figcaption', {}, `${count(ids.total, 'shard')}, ${health.active_shards.toLocaleString('en')} of them open on this node`),
             map(ids)),
         h('ul', { id: 'legend' },
-            [['good', 'well'], ['warn', 'degraded'], ['bad', 'unavailable'], ['elsewhere', 'not on this node']]
+            [['good', 'healthy'], ['warn', 'degraded'], ['bad', 'unavailable'], ['elsewhere', 'not on this node']]
                 .map(([tone, text]) => h('li', {}, h('span', { class: `word ${tone}` }, text)))),
         [errors.listed, errors.replicas].map(error => error && h('p', { class: 'note word bad' }, error.message)),
-        impaired.length > 0 && table('impaired', impaired.length < PAGE ? 'Not well' : `Not well: the first ${PAGE}`, impaired, replicas),
+        impaired.length > 0 && table('impaired', impaired.length < PAGE ? 'Shards with a problem' : `The first ${PAGE} shards with a problem`, impaired, replicas),
         page.length > 0 && table('shards', hasMore || after ? `Shards ${page[0].id} to ${page.at(-1).id}` : 'Shards of this node', page, replicas),
         (hasMore || after) && h('p', { class: 'bar' },
             after && h('a', { href: '#/shards' }, 'First shards'),
@@ -57,7 +57,7 @@ export function render(state, after) {
 const table = (id, caption, shards, replicas) =>
     h('table', { id, class: 'cards shards' },
         h('caption', {}, caption),
-        h('thead', {}, h('tr', {}, ['Shard', 'State', 'Leader', 'Replicas', 'Lag here'].map(name => h('th', { scope: 'col' }, name)))),
+        h('thead', {}, h('tr', {}, ['Shard', 'State', 'Leader', 'Replicas', 'Lag on this node'].map(name => h('th', { scope: 'col' }, name)))),
         h('tbody', {}, shards.map(shard => row(shard, replicas.get(shard.id) ?? {}))));
 
 function row(shard, replicas) {
@@ -115,7 +115,7 @@ function map(ids) {
     const canvas = h('canvas', {
         id: 'map',
         role: 'img',
-        'aria-label': `Not well: ${impaired || 'none'}. Unavailable: ${unavailable || 'none'}.`,
+        'aria-label': `Shards with a problem: ${impaired || 'none'}. Unavailable: ${unavailable || 'none'}.`,
         'data-shards': [total, open, impaired, unavailable].join(' '), // another picture differs in this
         width: Math.min(columns, total) * size,
         height: Math.ceil(total / columns) * size,

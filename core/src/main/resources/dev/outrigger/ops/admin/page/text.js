@@ -23,12 +23,15 @@ export function ago(time) {
     return seconds < 60 ? 'just now' : `${Math.floor(seconds / size)} ${unit} ago`;
 }
 
-const DATE_TIME = new Intl.DateTimeFormat('en', {
-    year: 'numeric', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23', timeZoneName: 'short',
-});
+const TO_THE_MINUTE = { year: 'numeric', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZoneName: 'short' };
+const DATE_AND_MINUTE = new Intl.DateTimeFormat('en', TO_THE_MINUTE);
+const DATE_TIME = new Intl.DateTimeFormat('en', { ...TO_THE_MINUTE, second: '2-digit' });
 
 /** Returns a time in the time zone of the reader, and names that zone: "Dec 24, 2026, 03:07:00 GMT+1". */
 export const dateTime = time => DATE_TIME.format(new Date(time));
+
+/** Returns a time without its seconds: "Dec 24, 2026, 03:07 GMT+1". */
+export const dateAndMinute = time => DATE_AND_MINUTE.format(new Date(time));
 
 /** Returns in how long a time will be: "in 3 h". */
 export const until = time => `in ${duration(Math.max(0, (new Date(time) - Date.now()) / 1000))}`;

@@ -10,7 +10,7 @@ const ROUTES = ['GET admin/threads', 'POST admin/jfr'];
 const SECONDS = 10;
 
 /** What the page says about the recording. */
-const recording = { runs: false, note: 'What the process does, for JDK Mission Control' };
+const recording = { runs: false, note: 'Saves a flight recording that you can open in JDK Mission Control.' };
 
 /** Reading all stacks stops the process for a moment, so it is done only when somebody asks. */
 export const isManual = true;
@@ -25,7 +25,7 @@ export function render({ threads, routes, status }) {
             h('button', { disabled: recording.runs, onclick: record }, `Record ${SECONDS} s`),
             h('span', { id: 'recording', class: 'soft', role: 'status' }, recording.note)),
         threads && h('p', { class: 'bar' },
-            h('button', { onclick: readAgain }, 'Read again'),
+            h('button', { onclick: readAgain }, 'Refresh'),
             threads.deadlocked.length
                 ? h('span', { class: 'word bad' }, `${count(threads.deadlocked.length, 'thread')} in a deadlock`)
                 : `${count(threads.threads.length, 'thread')}, no deadlock`),

@@ -5,7 +5,7 @@ import { h } from './dom.js';
 
 const EXPLANATIONS = {
     401: 'The node does not know this token.',
-    403: 'This token is valid, but may not read this.',
+    403: 'This token is valid, but has no read permission.',
 };
 
 /** Tells whether the node has refused to tell details. It is not asked again before there is another token. */
@@ -27,7 +27,7 @@ export function signIn(state, changed) {
         h('button', {}, 'Show details'),
         h('p', { id: 'token-note' }, token.get()
             ? EXPLANATIONS[state.errors.status.status]
-            : 'Without a token the node shows names and verdicts only. The token is kept until this tab is closed.'));
+            : 'Enter an access token to see details. The browser keeps it until you close this tab.'));
 }
 
 /** Returns a button that forgets the token. */
@@ -37,6 +37,6 @@ export function signOut({ status }, changed) {
         changed();
     };
     return status && token.get() && h('p', { class: 'note' },
-        status.may_write ? 'Your token may change this node. ' : 'Your token may read, but not change anything. ',
-        h('button', { class: 'link', onclick: forget }, 'Forget the token'));
+        status.may_write ? 'You are signed in with read and write access. ' : 'You are signed in with read-only access. ',
+        h('button', { class: 'link', onclick: forget }, 'Sign out'));
 }

@@ -199,7 +199,70 @@ class BackupsPageTest {
         open("#/", "#replacement");
         assertThat(browser.text("#verdict h1")).endsWith("This node may have lost its data");
         browser.await(() -> browser.count("#verdict.warn") == 1);
+        assertThat(browser.text("#replacement"))
+                .contains("If data is missing, restore from", "real", "GMT+5:30", "1 table")
+                .doesNotContain("bytes", "file:", "replaces")
+                .hasSizeLessThan(250);
         browser.lookAt("lost-data");
+    }
+
+    @Test
+    void theNoticeExplainsAChoiceBetweenBackupsOnRequest() throws Exception {
+        write("old", "orders");
+        start("node-2");
+        backUp("other", "near");
+        start("node-1");
+        backUp(SCHEDULED, "near");
+        loseTheDisk();
+        await().until(() -> send("GET", "/replacement", "").contains(SCHEDULED));
+
+        open("#/", "#replacement");
+        assertThat(browser.text("#replacement"))
+                .contains(SCHEDULED, "Only if this node replaces node-2")
+                .doesNotContain("restore its backup");
+        browser.lookAt("replacement-choice");
+        browser.clickOn("#which-backup summary");
+        awaitText("#which-backup", "restore its backup " + SCHEDULED);
+    }
+
+    @Test
+    void theListShowsDatesAndSaysOnceWhatAllBackupsShare() throws Exception {
+        write("old", "orders");
+        start("node-1");
+        backUp("b1", "near");
+        backUp(SCHEDULED, "near");
+
+        open("#/backups", row("b1"));
+        assertThat(browser.text("#backups")).containsOnlyOnce("node-1").containsOnlyOnce(location("near"));
+        assertThat(browser.text(row("b1"))).containsPattern("20\\d\\d, \\d\\d:\\d\\d GMT\\+5:30");
+        browser.lookAt("backups-of-one-node");
+        browser.use(new Screen(768, 900, false));
+        browser.screenshot("backups-on-a-tablet");
+        assertThat(browser.scrollsSideways()).isFalse();
+
+        backUp("b2", "far");
+        awaitText(row("b2"), location("far"));
+        assertThat(browser.text(row("b1"))).contains(location("near"));
+    }
+
+    @Test
+    void aRestoreAndADeletionNeedTheirWordAsAPhoneTypesIt() throws Exception {
+        write("old", "orders");
+        start("node-1");
+        backUp(SCHEDULED, "near");
+        open("#/backups", row(SCHEDULED));
+
+        for (String verb : List.of("Restore", "Delete")) {
+            browser.click(verb + " " + SCHEDULED);
+            awaitText("#effects", "orders");
+            assertThat(browser.canClick(verb)).isFalse();
+            browser.type("#confirmed-name", verb.substring(0, 3) + "\n");
+            assertThat(browser.canClick(verb)).isFalse();
+            browser.type("#confirmed-name", verb.substring(3) + " ");
+            assertThat(browser.canClick(verb)).isTrue();
+            browser.click("Cancel");
+            browser.await(() -> browser.count("dialog") == 0);
+        }
     }
 
     @Test
@@ -209,7 +272,7 @@ class BackupsPageTest {
         backUp("real", "near/2025-01-15");
         loseTheDisk();
         open("#/", "#facts a");
-        assertThat(browser.text("#facts")).contains("Not known", location("near/2025-01-15"));
+        assertThat(browser.text("#facts")).contains("Unknown", location("near/2025-01-15"));
         browser.click("Backups");
         awaitText("#below", location("near/2025-01-15"));
         assertThat(browser.text("#view")).doesNotContain("no backup yet");
@@ -224,8 +287,8 @@ class BackupsPageTest {
         Files.move(directory.resolve("near"), directory.resolve("unmounted"));
         open("#/", "#facts a");
         assertThat(browser.text("#facts"))
-                .contains("Not known", "/near", "its disk is not mounted")
-                .doesNotContain("No rehearsal has");
+                .contains("Unknown", "/near", "its disk is not mounted")
+                .doesNotContain("No backup has passed");
         browser.lookAt("location-gone");
     }
 
@@ -242,11 +305,11 @@ class BackupsPageTest {
         start("node-1");
 
         open("#/", "#facts a");
-        assertThat(browser.text("#facts")).contains("None of this writer", "One of another writer was made");
+        assertThat(browser.text("#facts")).contains("None by this node", "Another node or cluster made a backup");
         browser.click("Backups");
-        awaitText(row(SCHEDULED), "another writer " + LONG_WRITER);
-        assertThat(browser.text(row(SCHEDULED))).contains(location("near"), "orders, users");
-        assertThat(browser.text(row("first-release"))).contains("unknown writer");
+        awaitText(row(SCHEDULED), "another node or cluster " + LONG_WRITER);
+        assertThat(browser.text(row(SCHEDULED))).contains("orders, users");
+        assertThat(browser.text(row("first-release"))).contains("an unknown node");
         assertThat(browser.text(row("garbled")))
                 .contains("unreadable", "Delete")
                 .doesNotContain("Restore", " ago");
@@ -254,14 +317,14 @@ class BackupsPageTest {
 
         browser.click("Restore " + SCHEDULED);
         awaitText("#effects", "GMT+5:30");
-        assertThat(browser.text("dialog")).contains("Another writer has made this backup", LONG_WRITER);
+        assertThat(browser.text("dialog")).contains("made by another node", LONG_WRITER);
         browser.lookAt("restore-of-another-writer");
         browser.click("Cancel");
 
         browser.click(SCHEDULED);
         awaitText("#tables", "users");
         browser.reload();
-        awaitText("#backup", "another writer " + LONG_WRITER);
+        awaitText("#backup", "another node or cluster " + LONG_WRITER);
         browser.lookAt("backup");
         browser.click("All backups");
         browser.await(() -> browser.canClick("garbled"));
@@ -279,17 +342,17 @@ class BackupsPageTest {
         await().until(() -> send("GET", "/backups", "").contains("\"proven_by\":\"reading\""));
 
         open("#/", "#facts a");
-        assertThat(browser.text("#facts")).contains("Last proven backup\nNone", "but not restored");
+        assertThat(browser.text("#facts")).contains("Last good test restore\nNone", "but not restored");
         browser.click("Backups");
         awaitText(row("read"), "verified ");
         assertThat(browser.text(row("read") + " .proven")).isEqualTo("never");
 
         send("POST", "/backups/read/prove", "{\"location\":\"" + location("near") + "\"}");
         browser.await(() -> !browser.text(row("read") + " .proven").equals("never"));
-        awaitText("#jobs", "Prove read");
+        awaitText("#jobs", "Test restore read");
         assertThat(browser.text("#jobs"))
                 .contains("Verify read", "Back up read")
-                .doesNotContain("Clean up");
+                .doesNotContain("Cleanup");
     }
 
     @Test
@@ -305,7 +368,7 @@ class BackupsPageTest {
 
         browser.click("Restore same");
         assertThat(browser.text("dialog")).contains(location("far"));
-        browser.type("#confirmed-name", "same");
+        browser.type("#confirmed-name", "restore");
         restore();
         assertThat(file("orders")).hasContent("far");
         browser.click("same");
@@ -322,7 +385,7 @@ class BackupsPageTest {
 
         browser.run("isHeld = true");
         browser.click("Restore b1");
-        browser.type("#confirmed-name", "b1");
+        browser.type("#confirmed-name", "restore");
         browser.await(() -> browser.run("return held.length").equals("1"));
         browser.clickOn("[value=users]");
         browser.run("held.pop()()");
@@ -354,7 +417,7 @@ class BackupsPageTest {
         Files.move(directory.resolve("data/users"), directory.resolve("dropped"));
         open("#/backups", row("b1"));
         browser.click("Restore b1");
-        browser.type("#confirmed-name", "b1");
+        browser.type("#confirmed-name", "restore");
         awaitText("#effects", "This brings back users");
 
         write("new", "users");
@@ -389,7 +452,7 @@ class BackupsPageTest {
         browser.clickOn("[value=" + prefix + "0]");
         awaitText("dialog", "too many for one request");
         browser.click("None");
-        browser.type("#confirmed-name", SCHEDULED);
+        browser.type("#confirmed-name", "restore");
         browser.type("#table-search", "_777");
         browser.click("All shown");
         awaitText("#effects", "999 tables of the backup are not restored");
@@ -409,13 +472,15 @@ class BackupsPageTest {
         start("node-1");
         open("#/", "#facts a");
         awaitText("#facts", "02:00:00 Europe/Berlin");
+        browser.use(Screen.PHONE);
+        assertThat(browser.firstScreen()).contains("Next backup in ", "02:00:00 Europe/Berlin");
         browser.lookAt("scheduled");
 
         settings = Map.of("backup-paused", "true");
         start("node-1");
         open("#/", "#facts a");
         awaitText("#verdict h1", "Backups are paused");
-        awaitText("#facts", "no rule deletes");
+        awaitText("#facts", "the retention rule deletes nothing");
         browser.lookAt("paused");
     }
 
@@ -433,18 +498,18 @@ class BackupsPageTest {
                     "/backup",
                     "{\"backup_id\":\"" + id + "\",\"rule\":\"default\",\"location\":\"" + location("far") + "\"}");
         }
-        backUp("whole", "far");
+        backUp("full", "far");
         open("#/backups", row("tuesday"));
 
         assertThat(browser.text(row("monday"))).containsPattern("2.0 MB\\s2.0 MB added");
         assertThat(browser.text(row("tuesday"))).containsPattern("2.0 MB\\s[0-9.]+ kB added");
-        assertThat(browser.text(row("whole"))).doesNotContain("added");
+        assertThat(browser.text(row("full"))).doesNotContain("added");
         browser.lookAt("incremental-backups");
         browser.click("Delete monday");
-        awaitText("#effects", "this frees");
-        assertThat(browser.text("#effects")).containsPattern("It has 2.0 MB, and this frees [0-9.]+ k?B");
+        awaitText("#effects", "deleting it frees");
+        assertThat(browser.text("#effects")).containsPattern("Its size is 2.0 MB, and deleting it frees [0-9.]+ k?B");
         browser.lookAt("incremental-deletion");
-        browser.type("#confirmed-name", "monday");
+        browser.type("#confirmed-name", "delete");
         browser.click("Delete");
         awaitText("#job", "completed");
 
@@ -455,7 +520,7 @@ class BackupsPageTest {
         assertThat(browser.text("#tables")).containsPattern("2.0 MB\\s[0-9.]+ kB added\\s2.0 MB");
         browser.lookAt("incremental-backup");
         browser.click("Delete tuesday");
-        awaitText("#effects", "It has 2.0 MB, and this frees 2.0 MB");
+        awaitText("#effects", "Its size is 2.0 MB, and deleting it frees 2.0 MB");
     }
 
     @Test
@@ -467,11 +532,11 @@ class BackupsPageTest {
         start("node-1", builder -> builder.auth(BearerAuth.of("reader", token, Permission.READ)));
         open("#/backups", "#token");
         browser.type("#token", token + "\n");
-        awaitText(row("b1"), "this node");
+        awaitText("#backups caption", "this node");
         browser.lookAt("backups-of-a-reader");
         for (String link : List.of("b1", "All backups")) {
             assertThat(browser.count("#view button"))
-                    .as("only the one that forgets the token")
+                    .as("only the one that signs out")
                     .isEqualTo(1);
             browser.click(link);
             browser.await(() -> browser.count("#backup, #backups") == 1);

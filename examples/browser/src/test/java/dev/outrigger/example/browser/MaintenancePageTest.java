@@ -34,6 +34,7 @@ class MaintenancePageTest {
                 OpsSidecar sidecar = builder.start()) {
             browser.open(sidecar.address().getPort());
             signIn(browser, "wr1te");
+            assertThat(browser.text("#node")).as("the host has set no version").doesNotContain("unknown");
             browser.lookAt("maintenance-before");
             click(browser, "Begin maintenance");
             browser.type("#maintenance-reason", " \n");
@@ -45,14 +46,14 @@ class MaintenancePageTest {
 
             browser.await(() -> browser.text("#verdict h1").equals("In maintenance"));
             assertThat(sidecar.isReady()).isFalse();
-            assertThat(browser.text("#facts")).contains("May be restarted\nUnknown");
+            assertThat(browser.text("#facts")).contains("Safe to restart?\nUnknown");
             browser.lookAt("maintenance");
 
-            click(browser, "Forget the token");
+            click(browser, "Sign out");
             signIn(browser, "r3ad");
             assertThat(browser.firstScreen()).contains(REASON).doesNotContain("End maintenance");
 
-            click(browser, "Forget the token");
+            click(browser, "Sign out");
             signIn(browser, "wr1te");
             click(browser, "End maintenance");
             browser.clickOn("dialog .primary");
@@ -88,7 +89,7 @@ class MaintenancePageTest {
                 browser.count("#token") == 1 && browser.text("#verdict h1").matches("Ready|Not ready"));
         assertThat(browser.firstScreen()).doesNotContain(REASON);
         browser.type("#token", token + "\n");
-        browser.await(() -> browser.canClick("Forget the token"));
+        browser.await(() -> browser.canClick("Sign out"));
     }
 
     /** Tries again if the page has just replaced the button. */

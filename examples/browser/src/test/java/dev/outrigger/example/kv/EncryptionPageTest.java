@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class EncryptionPageTest {
 
-    private static final String REFUSAL = "This node cannot restore or rehearse";
+    private static final String REFUSAL = "This node cannot restore";
 
     /** A directory locks nothing, so this adds to the list what a bucket with Object Lock would. */
     private static final String LOCKS = """
@@ -86,25 +86,24 @@ class EncryptionPageTest {
     }
 
     @Test
-    void withoutTheKeyNoRestoreIsOfferedAndAVerificationIsNoProof() throws IOException {
+    void withoutTheKeyNoRestoreIsOfferedAndAVerificationIsNoTestRestore() throws IOException {
         browser.open(node.opsPort());
         browser.click("Backups");
         awaitText(".missing-key", REFUSAL, FIRST.recipient(), SECOND.recipient());
-        assertThat(browser.text("#backups")).contains("encrypted, no key here").doesNotContain("Restore…", "Prove…");
+        assertThat(browser.text("#backups")).contains("encrypted, key missing").doesNotContain("Restore…", "Test restore…");
 
         browser.click("Verify monday");
         awaitText("#effects", "cannot decrypt it");
-        browser.type("#confirmed-name", "monday");
         browser.click("Verify");
         awaitText("#job", "not decrypted", "does not show that the backup can be restored");
         browser.lookAt("encrypted-job");
 
         browser.click("monday");
         awaitText("#backup", REFUSAL, FIRST.recipient(), "does not show that the backup can be restored");
-        assertThat(browser.text("#backup")).doesNotContain("Restore…", "Prove…");
+        assertThat(browser.text("#backup")).doesNotContain("Restore…", "Test restore…");
         browser.lookAt("encrypted-backup-without-key");
         browser.click("Overview");
-        awaitText("#facts", "no key here", REFUSAL, FIRST.recipient(), "it was not decrypted");
+        awaitText("#facts", "key missing", REFUSAL, FIRST.recipient(), "it was not decrypted");
         browser.lookAt("encrypted-overview");
         browser.click("Backups");
         awaitText("#backups", "not decrypted");
@@ -112,12 +111,12 @@ class EncryptionPageTest {
         browser.lookAt("encrypted-backups-without-key");
 
         SECOND.writeTo(directory.resolve("identity"));
-        awaitText("#backups", "encrypted", "Restore…", "Prove…", "not decrypted");
-        assertThat(browser.text("#view")).doesNotContain("no key here", REFUSAL);
+        awaitText("#backups", "encrypted", "Restore…", "Test restore…", "not decrypted");
+        assertThat(browser.text("#view")).doesNotContain("key missing", REFUSAL);
     }
 
     @Test
-    void theNoteOfANewNodeNamesTheRecipientsUntilTheKeyIsThere() throws IOException {
+    void theNoticeOfANewNodeNamesTheRecipientsUntilTheKeyIsThere() throws IOException {
         node.close();
         start("new");
         browser.open(node.opsPort());
@@ -139,13 +138,13 @@ class EncryptionPageTest {
         browser.run(LOCKS);
         browser.click("Backups");
         awaitText("[data-backup='tuesday']", "locked until Mar 4, 2999, 12:00:00 UTC");
-        awaitText("[data-backup='monday']", "no longer locked");
+        awaitText("[data-backup='monday']", "lock expired");
         browser.lookAt("locked-backups");
 
         browser.click("tuesday");
         awaitText("#backup", "locked until Mar 4, 2999");
         browser.click("Delete tuesday");
         awaitText("#effects", "The bucket keeps its files");
-        assertThat(browser.text("#effects")).doesNotContain("for ever");
+        assertThat(browser.text("#effects")).doesNotContain("permanently");
     }
 }

@@ -22,7 +22,7 @@ class MovedRoutePageTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DELETE", "POST"})
-    void theButtonDismissesTheNoteAndCallsNoRouteOfTheHost(Method ofHost, @TempDir Path directory) throws Exception {
+    void theButtonDismissesTheNoticeAndCallsNoRouteOfTheHost(Method ofHost, @TempDir Path directory) throws Exception {
         Path root = Files.createDirectory(directory.resolve("backups"));
         try (NodeProcess lost =
                 NodeProcess.start(Files.createDirectory(directory.resolve("lost")), "--backup-root=" + root)) {
@@ -46,7 +46,7 @@ class MovedRoutePageTest {
             browser.use(Screen.DESKTOP);
             browser.open(client.port());
             browser.await(() -> browser.text("#replacement").contains("older"));
-            browser.click("Dismiss the note…");
+            browser.click("Dismiss this notice…");
             browser.type("#confirmed-name", "dismiss");
             browser.await(() -> browser.canClick("Dismiss"));
             browser.click("Dismiss");

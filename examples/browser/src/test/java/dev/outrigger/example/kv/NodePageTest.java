@@ -110,7 +110,7 @@ class NodePageTest {
     }
 
     @Test
-    void droppedTablesAreRestoredWithFourClicksAndOneName() {
+    void droppedTablesAreRestoredWithFourClicksAndOneWord() {
         drop("lower");
         drop("upper");
         assertFirstScreen("dropped-tables", "kv-node", "no shard is open", "restore it");
@@ -120,7 +120,7 @@ class NodePageTest {
         browser.await(() -> browser.canClick("Restore last"));
         browser.screenshot("backups");
         browser.click("Restore last");
-        browser.type("#confirmed-name", "last");
+        browser.type("#confirmed-name", "restore");
         browser.await(() -> browser.canClick("Restore"));
         browser.screenshot("restore");
         browser.click("Restore");
@@ -140,7 +140,7 @@ class NodePageTest {
         browser.open(node.opsPort());
         assertFirstScreen(
                 "failed-backup", "takes traffic", "backup-latest", "the backup of 20", " failed: ", "Repair the cause");
-        browser.await(() -> browser.text("#facts").contains("The latest, just now, failed: "));
+        browser.await(() -> browser.text("#facts").contains("The latest backup (just now) failed: "));
 
         browser.click("Backups");
         browser.await(() -> browser.text("#latest-failure").contains(" failed: "));
@@ -150,7 +150,7 @@ class NodePageTest {
     }
 
     @Test
-    void eachChangeOfBackupsAsksForAName() {
+    void aNewBackupNeedsANameAndHarmlessJobsOnlyAClick() {
         browser.click("Backups");
         browser.await(() -> browser.canClick("Back up now…"));
         browser.click("Back up now…");
@@ -159,21 +159,20 @@ class NodePageTest {
         assertThat(browser.canClick("Back up")).isFalse();
         browser.use(Screen.PHONE);
         browser.screenshot("backup-refused");
-        confirm("Back up", "-2", "new backup", "The last backup has ", "The last time this took ");
+        browser.type("#confirmed-name", "-2");
+        confirm("Back up", "new full backup", "The last backup was ", "Last time, this took ");
 
-        for (String change : List.of("Verify", "Prove")) {
+        for (String change : List.of("Verify", "Test restore")) {
             browser.await(() -> browser.canClick(change + " last-2"));
             browser.click(change + " last-2");
-            confirm(change, "last-2", "B", "take");
+            confirm(change, "B", "take");
         }
     }
 
-    /** Types a name, checks what the dialog says, and waits for the end of the job. */
-    private void confirm(String change, String name, String... effects) {
+    /** Checks what the dialog says, confirms it, and waits for the end of the job. */
+    private void confirm(String change, String... effects) {
         browser.await(() -> !browser.text("#effects").startsWith("Asking"));
         assertThat(browser.text("#effects")).contains(effects);
-        assertThat(browser.canClick(change)).isFalse();
-        browser.type("#confirmed-name", name);
         browser.await(() -> browser.canClick(change));
         browser.screenshot("confirm-" + change.toLowerCase(Locale.ROOT).replace(' ', '-'));
         browser.click(change);

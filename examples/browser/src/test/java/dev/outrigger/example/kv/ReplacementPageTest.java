@@ -65,28 +65,28 @@ class ReplacementPageTest {
     }
 
     @Test
-    void theNoteLeadsToTheBackupWithTheDataAndEndsWithItsRestore() {
+    void theNoticeLeadsToTheBackupWithTheDataAndEndsWithItsRestore() {
         browser.await(() -> browser.text("#verdict h1").equals("Healthy"));
         assertThat(browser.count("#problems")).isZero();
-        assertThat(browser.text("#facts")).contains("See the note").doesNotContain("made ");
+        assertThat(browser.text("#facts")).contains("Uncertain").doesNotContain("just now", " ago");
         browser.lookAt("replacement-overview");
 
         browser.click("Backups");
-        browser.await(() -> browser.text("[data-backup='" + EMPTY + "']").contains("may lack the older data"));
-        assertThat(browser.text("[data-backup='" + REAL + "']")).contains("named in the note", "another writer");
+        browser.await(() -> browser.text("[data-backup='" + EMPTY + "']").contains("may be empty"));
+        assertThat(browser.text("[data-backup='" + REAL + "']")).contains("suggested for restore", "another node");
         browser.lookAt("replacement-backups");
         browser.click("Restore " + EMPTY);
-        assertThat(browser.text("#caution")).contains("does not bring back", "The note names " + REAL);
+        assertThat(browser.text("#caution")).contains("does not bring back", "You probably want " + REAL);
         browser.await(() -> browser.text("#effects").contains("This replaces"));
         browser.lookAt("replacement-restore-of-the-empty-backup");
         browser.click("Cancel");
 
         browser.clickOn("#replacement a");
-        browser.await(() -> browser.text("#backup").contains("named in the note"));
+        browser.await(() -> browser.text("#backup").contains("suggested for restore"));
         browser.lookAt("replacement-backup");
         browser.click("Restore " + REAL);
         assertThat(browser.count("#caution")).isZero();
-        browser.type("#confirmed-name", REAL);
+        browser.type("#confirmed-name", "restore");
         browser.await(() -> browser.canClick("Restore"));
         browser.lookAt("replacement-restore");
         browser.click("Restore");
@@ -103,11 +103,11 @@ class ReplacementPageTest {
     }
 
     @Test
-    void theDialogThatDismissesTheNoteSaysWhatItReleases() {
-        browser.click("Dismiss the note…");
+    void theDialogThatDismissesTheNoticeSaysWhatItReleases() {
+        browser.click("Dismiss this notice…");
         browser.type("#confirmed-name", "dismiss");
         browser.await(() -> browser.canClick("Dismiss"));
-        assertThat(browser.text("#effects")).contains("the rules may delete them");
+        assertThat(browser.text("#effects")).contains("the retention rule may delete them");
         browser.lookAt("replacement-dismiss");
         browser.click("Dismiss");
         browser.await(() -> browser.count("#replacement, dialog") == 0);

@@ -61,7 +61,7 @@ class ClusterPageTest {
         assertThat(Http.post(port, "/api/v1/backups/night/prove", "{" + location + "}")
                         .statusCode())
                 .isEqualTo(202);
-        await("a proof")
+        await("a test restore")
                 .untilAsserted(
                         () -> assertThat(Http.get(port, "/api/v1/backups").body()
                                         + Http.get(port, "/api/v1/jobs").body())
@@ -130,7 +130,7 @@ class ClusterPageTest {
     @Test
     void aStoppedMemberIsNamedWithWhatToDo() throws IOException {
         cluster.kill("n3");
-        assertFirstScreen("stopped-member", "n1", "n3", "no answer", "since ", "Start the member", "None now");
+        assertFirstScreen("stopped-member", "n1", "n3", "no answer", "since ", "Start the member", "Safe to restart? No Keep n1, n2 running");
         assertThat(browser.text("#problems .since")).startsWith("since ");
         updateReadme();
         cluster.start("n3");
@@ -169,7 +169,7 @@ class ClusterPageTest {
     private void updateReadme() throws IOException {
         String file = System.getProperty(README_IMAGE, "");
         if (!file.isEmpty()) {
-            browser.use(new Screen(1_000, 592, false));
+            browser.use(new Screen(1_000, 628, false));
             byte[] image = browser.screenshot("readme");
             assertThat(image).hasSizeLessThan(MAX_IMAGE_BYTES);
             Files.write(Path.of(file), image);
