@@ -130,8 +130,11 @@ final class SidecarAssembly {
         ListenerStart start = ListenerStart.of(config.eventLoops);
         try {
             LibraryNames names = new LibraryNames(config.adminPrefix);
-            HealthMonitor monitor =
-                    config.health.shardRule(config.shardRule()).singleNode(config.isSingleNode()).names(names).build();
+            HealthMonitor monitor = config.health
+                    .shardRule(config.shardRule())
+                    .singleNode(config.isSingleNode())
+                    .names(names)
+                    .build();
             try {
                 sidecar = new SidecarAssembly(config, names, monitor, start, listeners).start();
             } catch (RuntimeException | Error e) {

@@ -128,7 +128,8 @@ final class SnapshotFiles extends TableVisitor {
             throws TableInUseException {
         if (use.locks()) {
             throw new TableInUseException(
-                    name, "is locked. If it holds no data, select it with excluded(); otherwise the table has to be closed");
+                    name,
+                    "is locked. If it holds no data, select it with excluded(); otherwise the table has to be closed");
         }
         if (use.writes() && !isDeclared) {
             throw new TableInUseException(

@@ -202,7 +202,8 @@ class SnapshotRulesTest {
                         .filter(line -> line.contains("was closed")))
                 .singleElement()
                 .asString()
-                .matches("Table orders was closed for \\d+ ms .*'file' is open for writing. .*appendOnly.*background work.*");
+                .matches(
+                        "Table orders was closed for \\d+ ms .*'file' is open for writing. .*appendOnly.*background work.*");
     }
 
     @ParameterizedTest

@@ -53,6 +53,7 @@ public final class ClusterHealthLog implements HealthCheck {
         entry.with("member", member)
                 .with("subject", "cluster")
                 .with("reason", problem)
-                .log(member + ": " + (problem.isEmpty() ? "the other members are healthy" : "in the cluster: " + problem));
+                .log(member + ": "
+                        + (problem.isEmpty() ? "the other members are healthy" : "in the cluster: " + problem));
     }
 }

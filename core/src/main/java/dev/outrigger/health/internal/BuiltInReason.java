@@ -59,7 +59,7 @@ public enum BuiltInReason {
             "error",
             "A check threw an exception or returned null.",
             "`message` and `details.stack` in `/health/checks/NAME`.",
-            "Fix the error in the check's message. Its stack trace (details.stack) shows where the exception was thrown."),
+            "Fix the error in the check's message. The stack trace is in details.stack at /health."),
 
     TIMEOUT(
             "timeout",

@@ -36,7 +36,8 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
                         .map(Explanation::of);
         return named.orElseGet(() -> switch (reason) {
             case "starting" -> new Explanation("the node has not started yet", BuiltInReason.STARTING);
-            case "draining" -> new Explanation("the node is shutting down or leaving its cluster", BuiltInReason.DRAINING);
+            case "draining" ->
+                new Explanation("the node is shutting down or leaving its cluster", BuiltInReason.DRAINING);
             case "monitor_stalled" -> new Explanation("there is no new health report", BuiltInReason.MONITOR_STALLED);
             case SHARDS -> of(report.shards());
             default -> new Explanation("", Optional.empty(), Optional.empty());

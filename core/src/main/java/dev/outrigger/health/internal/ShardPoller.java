@@ -99,11 +99,18 @@ final class ShardPoller {
     ShardReport report() {
         Optional<ShardFault> currentFault = Optional.ofNullable(fault);
         if (latest == null) {
-            return new ShardReport(Optional.empty(), Optional.empty(), false, false, currentFault, failures, singleNode);
+            return new ShardReport(
+                    Optional.empty(), Optional.empty(), false, false, currentFault, failures, singleNode);
         }
         ShardPollResult current = expired ? latest.allUnavailable() : latest;
         return new ShardReport(
-                Optional.of(current.counts()), current.quick(), current.ruleHolds(), expired, currentFault, failures, singleNode);
+                Optional.of(current.counts()),
+                current.quick(),
+                current.ruleHolds(),
+                expired,
+                currentFault,
+                failures,
+                singleNode);
     }
 
     /** Runs on a check thread, since {@code onChange} may hang or throw too. */

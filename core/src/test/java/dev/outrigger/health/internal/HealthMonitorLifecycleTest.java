@@ -165,7 +165,11 @@ class HealthMonitorLifecycleTest {
                         tuple("lifecycle", "starting", "running", ""),
                         tuple("ready", "not_ready", "ready", ""),
                         tuple("lifecycle", "running", "draining", ""),
-                        tuple("ready", "ready", "not_ready", "draining: the node is shutting down or leaving its cluster"));
+                        tuple(
+                                "ready",
+                                "ready",
+                                "not_ready",
+                                "draining: the node is shutting down or leaving its cluster"));
     }
 
     /** Later the advice may not apply any more, so only the log has it. */

@@ -39,7 +39,8 @@ class ShardAdviceTest {
     @Test
     void onlyAMemberOfAClusterIsToldToStartOtherMembers() {
         for (ShardStatus status : List.of(ShardStatus.DEGRADED, ShardStatus.UNAVAILABLE)) {
-            ManualMonitor single = new ManualMonitor(HealthMonitor.builder().shards(withShard(status)).singleNode(true));
+            ManualMonitor single = new ManualMonitor(
+                    HealthMonitor.builder().shards(withShard(status)).singleNode(true));
             single.runDueChecks();
             assertThat(advice(single)).doesNotContain("members", "restore");
             assertThat(advice(polled(withShard(status)))).contains("members");

@@ -127,7 +127,8 @@ class StalledMonitorTest {
         client.lane.failOnce();
         client.advance(Duration.ofSeconds(1));
         client.lane.runAll();
-        assertThat(events.lines()).anyMatch(line -> line.startsWith("WARN node0: the node is not ready: monitor_stalled"));
+        assertThat(events.lines())
+                .anyMatch(line -> line.startsWith("WARN node0: the node is not ready: monitor_stalled"));
     }
 
     @Test

@@ -78,7 +78,11 @@ public final class BackupTask extends JobAttempt {
         if (outcome.outcome() == JobOutcome.FAILED) {
             throw failed(SavedOutcome.ended(document), outcome.failure());
         }
-        LOG.info("Backup {} at {} has ended: {}", request.id(), request.location(), outcome.outcome().label());
+        LOG.info(
+                "Backup {} at {} has ended: {}",
+                request.id(),
+                request.location(),
+                outcome.outcome().label());
         services.metrics().backup().recordEnd(outcome.outcome(), request.requestedAt());
         services.metrics()
                 .recordResult(request.location(), outcome.status(), outcome.lockedUntil(), outcome.increment());

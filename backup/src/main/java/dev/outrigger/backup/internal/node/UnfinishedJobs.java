@@ -58,7 +58,8 @@ public final class UnfinishedJobs {
 
     private static String name(Task job) {
         return switch (job.type()) {
-            case BackupScheduler.TYPE -> "next " + ScheduledJob.of(job).map(next -> name(next.kind())).orElse("scheduled job");
+            case BackupScheduler.TYPE ->
+                "next " + ScheduledJob.of(job).map(next -> name(next.kind())).orElse("scheduled job");
             case GcTask.TYPE -> "cleanup";
             case RehearsalTask.TYPE -> "test restore";
             case VerifyTask.TYPE, VerifyTask.TYPE_OF_ALL -> "verification";

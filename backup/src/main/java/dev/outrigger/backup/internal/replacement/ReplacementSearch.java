@@ -218,7 +218,11 @@ public final class ReplacementSearch {
                         older.isNone() && (onlyRead || state.get().held().contains(location)));
             }
             replacement.endIfRestored();
-            note().filter(any -> !logged.getAndSet(true)).ifPresent(note -> note.headline().ifPresentOrElse(headline -> LOG.warn("{}. {}", headline, note.message()), () -> LOG.info("{}", note.message())));
+            note().filter(any -> !logged.getAndSet(true))
+                    .ifPresent(note -> note.headline()
+                            .ifPresentOrElse(
+                                    headline -> LOG.warn("{}. {}", headline, note.message()),
+                                    () -> LOG.info("{}", note.message())));
         }
 
         /** A node that may only read needs the note too. No backup begins without the hold. */

@@ -90,7 +90,9 @@ class EncryptionPageTest {
         browser.open(node.opsPort());
         browser.click("Backups");
         awaitText(".missing-key", REFUSAL, FIRST.recipient(), SECOND.recipient());
-        assertThat(browser.text("#backups")).contains("encrypted, key missing").doesNotContain("Restore…", "Test restore…");
+        assertThat(browser.text("#backups"))
+                .contains("encrypted, key missing")
+                .doesNotContain("Restore…", "Test restore…");
 
         browser.click("Verify monday");
         awaitText("#effects", "cannot decrypt it");

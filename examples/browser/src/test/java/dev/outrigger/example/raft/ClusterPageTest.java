@@ -130,7 +130,14 @@ class ClusterPageTest {
     @Test
     void aStoppedMemberIsNamedWithWhatToDo() throws IOException {
         cluster.kill("n3");
-        assertFirstScreen("stopped-member", "n1", "n3", "no answer", "since ", "Start the member", "Safe to restart? No Keep n1, n2 running");
+        assertFirstScreen(
+                "stopped-member",
+                "n1",
+                "n3",
+                "no answer",
+                "since ",
+                "Start the member",
+                "Safe to restart? No Keep n1, n2 running");
         assertThat(browser.text("#problems .since")).startsWith("since ");
         updateReadme();
         cluster.start("n3");

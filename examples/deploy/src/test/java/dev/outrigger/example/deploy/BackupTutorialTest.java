@@ -20,16 +20,22 @@ class BackupTutorialTest {
     void theNotesSurviveTheLossOfTheDiskAndTheScheduleResumes(@TempDir Path home) throws IOException {
         try (Tutorial tutorial = Tutorial.begin("docs/tutorials/nightly-backup.md", home.resolve("my notes"))) {
             PageCommands shell = tutorial.shell();
-            shell.remaining().stream().takeWhile(step -> !step.contains("Restore")).forEach(shell::follow);
+            shell.remaining().stream()
+                    .takeWhile(step -> !step.contains("Restore"))
+                    .forEach(shell::follow);
             await().untilAsserted(() -> assertThat(status(shell)).contains("may have lost its data", "backup first"));
-            await().untilAsserted(() -> assertThat(tutorial.directory().resolve("node.log")).content().containsPattern("WARN .*may have lost its data"));
+            await().untilAsserted(() -> assertThat(tutorial.directory().resolve("node.log"))
+                    .content()
+                    .containsPattern("WARN .*may have lost its data"));
 
             tutorial.followAllSteps();
 
             assertThat(tutorial.directory().resolve("node.log")).content().contains("Notes: buy milk, call home");
             assertThat(status(shell)).doesNotContain("may have lost its data", "paused");
             JsonNode next = await().until(() -> backups(shell).path("next_backup_at"), JsonNode::isString);
-            assertThat(Instant.parse(next.asString()).atZone(ZoneId.of("Europe/Berlin")).getHour())
+            assertThat(Instant.parse(next.asString())
+                            .atZone(ZoneId.of("Europe/Berlin"))
+                            .getHour())
                     .isIn(2, 3); // The first night of summer time has no 02:00.
         }
     }

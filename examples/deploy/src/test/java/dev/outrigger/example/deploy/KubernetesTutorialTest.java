@@ -51,15 +51,19 @@ class KubernetesTutorialTest {
     void labelsAndPortsLeadFromPrometheusAndTheKubeletToTheProgram() throws IOException {
         ContainerPort ops = container.getPorts().get(0);
 
-        assertThat(monitor.getSpec().getSelector().getMatchLabels()).isEqualTo(service.getMetadata().getLabels());
+        assertThat(monitor.getSpec().getSelector().getMatchLabels())
+                .isEqualTo(service.getMetadata().getLabels());
         assertThat(pods.getSpec().getTemplate().getMetadata().getLabels())
                 .isEqualTo(service.getSpec().getSelector())
                 .isEqualTo(pods.getSpec().getSelector().getMatchLabels());
         assertThat(service.getSpec().getPorts()).singleElement().satisfies(served -> {
-            assertThat(served.getName()).isEqualTo(monitor.getSpec().getEndpoints().get(0).getPort());
+            assertThat(served.getName())
+                    .isEqualTo(monitor.getSpec().getEndpoints().get(0).getPort());
             assertThat(served.getPort()).isEqualTo(ops.getContainerPort());
         });
-        assertThat(probes()).map(probe -> probe.getHttpGet().getPort().getStrVal()).containsOnly(ops.getName());
+        assertThat(probes())
+                .map(probe -> probe.getHttpGet().getPort().getStrVal())
+                .containsOnly(ops.getName());
         assertThat(Tutorial.files(PAGE).get("src/main/java/MyNode.java"))
                 .contains(".listen(\"127.0.0.1\", " + ops.getContainerPort() + ")");
     }
@@ -68,7 +72,9 @@ class KubernetesTutorialTest {
     void theProgramAnswersTheProbesOfTheManifestUntilItHasDrained(@TempDir Path directory) throws IOException {
         try (Tutorial tutorial = Tutorial.begin(PAGE, directory)) {
             // The example of the README needs the same dependencies, so this build compiles it too.
-            Files.writeString(directory.resolve("src/main/java/Operations.java"), PageExample.blocks("README.md").get(0));
+            Files.writeString(
+                    directory.resolve("src/main/java/Operations.java"),
+                    PageExample.blocks("README.md").get(0));
             tutorial.followAllSteps();
 
             try (Running pod = startContainer(tutorial)) {
@@ -88,7 +94,10 @@ class KubernetesTutorialTest {
     private Running startContainer(Tutorial tutorial) throws IOException {
         Path image = Files.createDirectory(tutorial.directory().resolve("image"));
         List<String> command = new ArrayList<>(List.of("env", "--chdir=" + image, "OUTRIGGER_PORT=" + port));
-        container.getEnv().forEach(variable -> command.add(variable.getName() + "=" + variable.getValue().replace("0.0.0.0", POD_ADDRESS)));
+        container
+                .getEnv()
+                .forEach(variable -> command.add(
+                        variable.getName() + "=" + variable.getValue().replace("0.0.0.0", POD_ADDRESS)));
         for (String line : Files.readAllLines(tutorial.directory().resolve("Dockerfile"))) {
             String[] instruction = line.split(" ", 2);
             if (instruction[0].equals("COPY")) {
@@ -109,6 +118,7 @@ class KubernetesTutorialTest {
     }
 
     private String get(String path) {
-        return Running.toEnd(List.of("curl", "-si", "--noproxy", "*", "http://" + POD_ADDRESS + ":" + port + path), "").output();
+        return Running.toEnd(List.of("curl", "-si", "--noproxy", "*", "http://" + POD_ADDRESS + ":" + port + path), "")
+                .output();
     }
 }

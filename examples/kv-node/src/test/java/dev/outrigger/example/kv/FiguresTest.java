@@ -21,13 +21,14 @@ class FiguresTest {
 
     private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```$|`[^`\\n]*`");
 
-    private static final Pattern COMMENT =
-            Pattern.compile("(?:(?<![\\w.,])(?<figure>" + LibraryValues.FIGURE + "))?<!-- *(?<name>[A-Z]\\w*\\.\\w[\\w.*]*) *-->");
+    private static final Pattern COMMENT = Pattern.compile(
+            "(?:(?<![\\w.,])(?<figure>" + LibraryValues.FIGURE + "))?<!-- *(?<name>[A-Z]\\w*\\.\\w[\\w.*]*) *-->");
 
     @Test
     void eachFigureHasTheValueThatItsCommentNames() {
         assertThat(ManualTest.pages()
-                        .flatMap(page -> mismatches(ManualTest.read(page)).stream().map(mismatch -> page + ": " + mismatch))
+                        .flatMap(page ->
+                                mismatches(ManualTest.read(page)).stream().map(mismatch -> page + ": " + mismatch))
                         .collect(Collectors.joining("\n")))
                 .isEmpty();
     }

@@ -255,7 +255,8 @@ final class LibraryValues {
 
     /** Finds the number of a constant or of a map's key in a source file, because the agent is not on the class path. */
     private static long literal(Path source, String name) throws IOException, NoSuchFieldException {
-        Matcher literal = Pattern.compile("\\b" + name + "(?: = |\", \")(\\d+)[;\"]").matcher(Files.readString(source));
+        Matcher literal =
+                Pattern.compile("\\b" + name + "(?: = |\", \")(\\d+)[;\"]").matcher(Files.readString(source));
         if (!literal.find()) {
             throw new NoSuchFieldException(name);
         }
@@ -268,7 +269,8 @@ final class LibraryValues {
             Map<String, Object> builders = fresh();
             builders.put("TaskQueueBuilder", TaskQueue.builder(LibrarySources.stub(TaskStore.class)));
             return Optional.ofNullable(builders.get(name))
-                    .orElseThrow(() -> new NoSuchFieldException(name + " (expected: one of " + builders.keySet() + ")"));
+                    .orElseThrow(
+                            () -> new NoSuchFieldException(name + " (expected: one of " + builders.keySet() + ")"));
         }
         return LibrarySources.typesNamed(name).stream()
                 .flatMap(type -> Stream.concat(Stream.of(type), Arrays.stream(type.getDeclaredClasses())))

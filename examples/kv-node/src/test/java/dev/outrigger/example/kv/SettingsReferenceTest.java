@@ -33,7 +33,8 @@ class SettingsReferenceTest {
     private static final Path SETTINGS = LibrarySources.ROOT.resolve("docs/reference/settings.md");
     private static final Path LIMITS = LibrarySources.ROOT.resolve("docs/reference/limits.md");
 
-    private static final Pattern LIMIT = Pattern.compile("(?:1/)?" + LibraryValues.FIGURE + "<!--[A-Z]\\w*\\.[\\w.*]+-->");
+    private static final Pattern LIMIT =
+            Pattern.compile("(?:1/)?" + LibraryValues.FIGURE + "<!--[A-Z]\\w*\\.[\\w.*]+-->");
     private static final Pattern RANGE = Pattern.compile("(\\d+) to (\\d[\\d,]*\\d|\\d)");
 
     /** A setter with one of these defaults needs no row. */
@@ -58,13 +59,17 @@ class SettingsReferenceTest {
     @MethodSource("types")
     void eachSetterWithADefaultHasARowAndEachRowASetter(String type) throws Exception {
         Object instance = LibraryValues.fresh().get(type);
-        List<String> setters = LibraryValues.setters(instance.getClass()).map(Method::getName).toList();
-        List<String> printed = rowsOf(type).stream().map(SettingsReferenceTest::setterOf).toList();
+        List<String> setters =
+                LibraryValues.setters(instance.getClass()).map(Method::getName).toList();
+        List<String> printed =
+                rowsOf(type).stream().map(SettingsReferenceTest::setterOf).toList();
 
         assertThat(printed).doesNotHaveDuplicates().isSubsetOf(setters);
         for (String setter : setters) {
             if (!OBVIOUS.contains(LibraryValues.defaultOf(instance, setter))) {
-                assertThat(printed).as("the defaults of %s in settings.md", type).contains(setter);
+                assertThat(printed)
+                        .as("the defaults of %s in settings.md", type)
+                        .contains(setter);
             }
         }
     }
@@ -75,7 +80,8 @@ class SettingsReferenceTest {
         Object instance = LibraryValues.fresh().get(type);
         for (List<String> row : rowsOf(type)) {
             String setter = setterOf(row);
-            Object printed = LibraryValues.parsed(row.get(1).replaceFirst(" \\(.*\\)$", "").replaceFirst("^unset$", "none"));
+            Object printed = LibraryValues.parsed(
+                    row.get(1).replaceFirst(" \\(.*\\)$", "").replaceFirst("^unset$", "none"));
             if (setter.equals("parallelShards")) {
                 assertThat(LibraryValues.constant("BackupsBuilder.MAX_DEFAULT_PARALLEL_SHARDS", false))
                         .isEqualTo(printed);
@@ -109,7 +115,9 @@ class SettingsReferenceTest {
 
     @Test
     void theOperatorSettingsAreThoseThatTheLibraryKnows() throws IOException {
-        List<String> names = rows(SETTINGS, "## Operator settings").stream().map(row -> unquoted(row.get(0))).toList();
+        List<String> names = rows(SETTINGS, "## Operator settings").stream()
+                .map(row -> unquoted(row.get(0)))
+                .toList();
 
         assertThat(names).map(name -> named(name, Settings::of)).containsExactlyInAnyOrder(Setting.values());
         assertThat(names).allSatisfy(name -> {

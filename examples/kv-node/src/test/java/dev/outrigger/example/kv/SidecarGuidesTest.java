@@ -144,7 +144,12 @@ final class SidecarGuidesTest {
             OpsSidecar named = start(builder()
                     .tls(tls.trustClients(files.resolve("authority.pem")))
                     .auth(page.call(Authenticator.class, "Callers.of", files.resolve("tokens"))));
-            assertThat(run(commands("security", CERTIFICATES, 1).lines().findFirst().orElseThrow(), named))
+            assertThat(run(
+                            commands("security", CERTIFICATES, 1)
+                                    .lines()
+                                    .findFirst()
+                                    .orElseThrow(),
+                            named))
                     .contains("\"auth_enabled\":true", "\"may_write\":true");
         }
     }

@@ -42,7 +42,9 @@ class VersionTest {
     void documentsShowTheVersionOfJaggedThatTheBuildTests() throws IOException {
         String pom = Files.readString(ROOT.resolve("pom.xml"));
         Pattern jagged = Pattern.compile("jagged-x25519(?:</artifactId>\\s*<version>|:)" + NUMBER);
-        assertThat(ManualTest.pages().flatMap(page -> jagged.matcher(ManualTest.read(page)).results()).map(found -> found.group(1)))
+        assertThat(ManualTest.pages()
+                        .flatMap(page -> jagged.matcher(ManualTest.read(page)).results())
+                        .map(found -> found.group(1)))
                 .isNotEmpty()
                 .allMatch(version -> pom.contains("<jagged.version>" + version + "<"));
     }
