@@ -40,9 +40,9 @@ final class StatusProblems {
     /** A problem, and the member that has it; empty if it is one of the whole cluster. */
     record Entry(Optional<String> member, MemberProblem problem) {
 
-        /** Returns what stays the same while the problem lasts. */
+        /** Returns what stays the same while the problem lasts. A stopped member can be unreachable first, and silent later. */
         String key() {
-            return member.orElse("") + " " + problem.reason();
+            return member.orElse("") + " " + (isAbsence() ? "away" : problem.reason());
         }
 
         /** Tells whether the problem is that the member is away. */

@@ -97,12 +97,16 @@ class ProblemTimesTest {
     }
 
     private Instant observe(OverallStatus health, Optional<MemberSummary> summary) {
+        return observe(MemberStatus.UP, health, summary);
+    }
+
+    private Instant observe(MemberStatus status, OverallStatus health, Optional<MemberSummary> summary) {
         monitor.advanceAndRun(INTERVAL);
         boolean answers = summary.isPresent();
         List<MemberHealth> notWell = health == OverallStatus.HEALTHY
                 ? List.of()
-                : List.of(new MemberHealth("n2", MemberStatus.UP, answers, health, "", Optional.empty()));
-        List<MemberRow> rows = List.of(new MemberRow("n2", MemberStatus.UP, answers, summary));
+                : List.of(new MemberHealth("n2", status, answers, health, "", Optional.empty()));
+        List<MemberRow> rows = List.of(new MemberRow("n2", status, answers, summary));
         cluster = Optional.of(new ClusterHealth(2, "n1", notWell, ShardIds.NONE, ShardIds.NONE, Map.of(), rows));
         times.observe(cluster.get(), false);
         return monitor.clock.instant();
@@ -118,6 +122,14 @@ class ProblemTimesTest {
         tells();
         Instant again = isSilent();
         assertThat(beginnings()).containsExactly(new Since(again, true));
+    }
+
+    @Test
+    void anAbsenceKeepsItsBeginningWhenItsReasonChanges() {
+        tells();
+        Instant gone = isSilent();
+        observe(MemberStatus.DOWN, OverallStatus.UNKNOWN, Optional.empty());
+        assertThat(beginnings()).containsExactly(new Since(gone, true));
     }
 
     @Test
