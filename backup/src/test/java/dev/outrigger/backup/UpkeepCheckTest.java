@@ -269,12 +269,17 @@ class UpkeepCheckTest {
         other.pieces = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
         MemoryStore slow = node.store().newClient();
         slow.setHook(new MemoryStore.Hook() {
+            private Duration delay = DAY.multipliedBy(2);
+
             @Override
-            public void before(Operation operation, String name) throws IOException {
+            public synchronized void before(Operation operation, String name) throws IOException {
                 if (operation == Operation.COMMIT && name.endsWith(".pieces")) {
                     throw new StoreException(StoreException.Kind.WAIT, "no answer");
                 }
-                node.clock.advance(operation == Operation.COMMIT ? DAY : Duration.ZERO);
+                if (operation == Operation.COMMIT) { // Pieces arrive in any order, so all get the same time.
+                    node.clock.advance(delay);
+                    delay = Duration.ZERO;
+                }
             }
         });
         assertThatThrownBy(other.attempt(slow, "node-2", "b1")::run).isInstanceOf(StoreException.class);
