@@ -39,7 +39,7 @@ final class ClusterSampleWriter {
     @AfterEach
     void stopAndSave() throws Exception {
         cluster.close();
-        ClusterSample.save(cluster, directory);
+        SampleMemory.of(cluster).save(directory);
     }
 
     @Test

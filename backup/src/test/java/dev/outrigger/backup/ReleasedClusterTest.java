@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.Releases;
 import dev.outrigger.testing.TarArchives;
 import java.io.IOException;
@@ -35,9 +36,13 @@ class ReleasedClusterTest {
                 .flatMap(archive -> Stream.of(Arguments.of(archive, "restore"), Arguments.of(archive, "obstacle")));
     }
 
+    static Stream<String> origins() throws IOException {
+        return ReleasedSample.origins(Releases.BEFORE_0_4);
+    }
+
     private void load(Path archive, String sample) throws IOException {
         TarArchives.unpack(archive, directory, path -> path.startsWith(sample + "/"));
-        cluster = ClusterSample.load(directory.resolve(sample));
+        cluster = ClusterSample.load(directory.resolve(sample), ClusterSample::settings);
     }
 
     private void startAll() throws IOException {
@@ -108,6 +113,34 @@ class ReleasedClusterTest {
         startAll();
 
         assertRestored();
+    }
+
+    @ParameterizedTest
+    @MethodSource("origins")
+    void aMemberThatIsInTimeMakesTheRunThatAnotherHasLeftOut(String origin) throws Exception {
+        LeftOutSampleWriter.SAMPLE.copy(origin, directory);
+        cluster = ClusterSample.load(directory, LeftOutSampleWriter::settings);
+        startAll();
+
+        ClusterSample.advance(cluster, Duration.ofHours(1));
+
+        await().untilAsserted(() ->
+                assertThat(backups()).map(backup -> backup.string("status")).containsExactly("completed"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("origins")
+    void aMemberThatIsLateTooDoesNotLeaveTheRunOutAgain(String origin) throws Exception {
+        LeftOutSampleWriter.SAMPLE.copy(origin, directory);
+        cluster = ClusterSample.load(directory, LeftOutSampleWriter::settings);
+        cluster.clock.advance(LeftOutSampleWriter.CLOCK_ERROR);
+
+        TestCluster.Node late = cluster.node("n2").start();
+
+        await().untilAsserted(() -> assertThat(late.jobs("schedule"))
+                .map(job -> job.string("state"))
+                .containsExactlyInAnyOrder("pending", "completed"));
+        assertThat(late.jobs("backup")).isEmpty();
     }
 
     private List<JsonObject> backups() {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -29,12 +30,25 @@ public record ReleasedFacts(String file, String remedy) {
 
     /** Writes today's list for the {@linkplain Releases#next next release}, and fails if it lacks a released fact. */
     public void assertKeptIn(Collection<String> today) throws IOException {
-        Files.writeString(Releases.next(file), String.join("\n", new TreeSet<>(today)) + "\n");
         if (Releases.files(file).isEmpty()) {
             throw new AssertionError(file + ": no release has this list, so it guards nothing."
-                    + " Give it its released name again. If it is new, add it to the last release as an empty file.");
+                    + " Give it its released name again. If it is new, name the releases that lack it.");
         }
-        for (Path list : Releases.files(file)) {
+        writeAndCompare(today, Releases.files(file));
+    }
+
+    /** Writes and compares a list that the earlier releases lack. Each later release must have it. */
+    public void assertKeptIn(Collection<String> today, Set<String> earlier) throws IOException {
+        writeAndCompare(
+                today,
+                Releases.after(earlier).stream()
+                        .map(release -> Releases.DIRECTORY.resolve(release).resolve(file))
+                        .toList());
+    }
+
+    private void writeAndCompare(Collection<String> today, List<Path> lists) throws IOException {
+        Files.writeString(Releases.next(file), String.join("\n", new TreeSet<>(today)) + "\n");
+        for (Path list : lists) {
             List<String> gone = Files.readAllLines(list).stream()
                     .filter(fact -> !today.contains(fact))
                     .toList();

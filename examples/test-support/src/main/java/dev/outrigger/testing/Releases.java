@@ -3,7 +3,9 @@ package dev.outrigger.testing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds what the releases have stored and served. The README in {@link #DIRECTORY} describes it. */
@@ -12,7 +14,21 @@ public final class Releases {
     /** Has one directory for each release, named after its commit. */
     public static final Path DIRECTORY = ProjectFiles.file("examples/kv-node/src/test/resources/releases");
 
+    /** The releases that lack the lists and samples that 0.4.0 has added. */
+    public static final Set<String> BEFORE_0_4 = Set.of("136167b", "07925c29", "114be704");
+
     private Releases() {}
+
+    /** Returns the names of all releases but the earlier ones. There may be none yet. */
+    public static List<String> after(Set<String> earlier) throws IOException {
+        try (Stream<Path> releases = Files.list(DIRECTORY)) {
+            return releases.filter(Files::isDirectory)
+                    .map(release -> release.getFileName().toString())
+                    .filter(release -> !earlier.contains(release))
+                    .sorted()
+                    .toList();
+        }
+    }
 
     /** Returns the file with a name of each release that has one. */
     public static List<Path> files(String name) throws IOException {
@@ -27,5 +43,16 @@ public final class Releases {
     /** Returns where a test puts a file or directory of today's code, which {@code add-release.sh} copies. */
     public static Path next(String name) throws IOException {
         return Files.createDirectories(ProjectFiles.file("target/next-release")).resolve(name);
+    }
+
+    /** Returns an empty directory, which {@code add-release.sh} packs without the hidden entries at its top. */
+    public static Path nextSample(String name) throws IOException {
+        Path directory = Files.createDirectories(next(name));
+        try (Stream<Path> old = Files.walk(directory)) {
+            for (Path path : old.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+        return Files.createDirectory(directory);
     }
 }

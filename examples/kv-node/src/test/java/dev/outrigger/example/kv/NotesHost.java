@@ -10,13 +10,18 @@ import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.http.Permission;
+import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.netty.OpsSidecar;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /** The host of the sample {@code notes}. It only restores, and keeps nothing of its one table but a hash. */
 final class NotesHost implements BackupSource, RestoreTarget {
@@ -28,12 +33,29 @@ final class NotesHost implements BackupSource, RestoreTarget {
     /** The SHA-256 of all files of the table, sorted by shard and name; empty while it does not exist. */
     volatile String hash = "";
 
+    /** Gets the id of a shard each time that a restore asks for its directory. */
+    volatile IntConsumer beforeStage = shard -> {};
+
     NotesHost(Path data) {
         this.data = data;
     }
 
     BackupsBuilder backups() {
-        return Backups.builder("notes-1", "notes", "1.0", this, this, data.resolve("ops"));
+        return backups(this);
+    }
+
+    BackupsBuilder backups(BackupSource source) {
+        return Backups.builder("notes-1", "notes", "1.0", source, this, data.resolve("ops"));
+    }
+
+    /** Starts a sidecar with signed backups at the location of a sample. */
+    static OpsSidecar start(BackupsBuilder backups, ReleaseSample sample) throws IOException {
+        return OpsSidecar.builder("notes-1")
+                .listen("127.0.0.1", 0)
+                .drainDelay(Duration.ZERO)
+                .auth(BearerAuth.of("test", AdminClient.TOKEN, Permission.WRITE))
+                .install(backups.root(sample.location()).signingKey(SIGNING_KEY).open())
+                .start();
     }
 
     @Override
@@ -58,6 +80,7 @@ final class NotesHost implements BackupSource, RestoreTarget {
 
     @Override
     public Path stage(RestoreId restore, TableName table, int shard) throws IOException {
+        beforeStage.accept(shard);
         return Files.createDirectories(data.resolve("staging/" + restore.value() + "/" + table.value() + "/" + shard));
     }
 

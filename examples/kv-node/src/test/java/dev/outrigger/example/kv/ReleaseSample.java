@@ -62,6 +62,21 @@ record ReleaseSample(Path root, String host) {
         return sample;
     }
 
+    /** Copies what today's code has stored to the next release, with the locations that {@link #unpack} expects. */
+    void saveAsNext() throws IOException {
+        ReleaseSample next = new ReleaseSample(Releases.nextSample(host), host);
+        UnaryOperator<String> withoutRoot = document -> document.replace("file://" + root + "/var/", "file:///var/");
+        try (Stream<Path> all = Files.walk(root.resolve("var"))) {
+            for (Path file : all.toList()) {
+                Path copy = Files.copy(file, next.root.resolve(root.relativize(file)));
+                if (file.startsWith(state()) && file.toString().endsWith(".json")) {
+                    Files.writeString(copy, withoutRoot.apply(Files.readString(copy)));
+                }
+            }
+        }
+        next.changePlans(withoutRoot);
+    }
+
     Path data() {
         return root.resolve("var/lib").resolve(host);
     }

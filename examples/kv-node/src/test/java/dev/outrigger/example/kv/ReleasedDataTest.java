@@ -33,7 +33,7 @@ final class ReleasedDataTest {
 
     private static final String RELEASES = "dev.outrigger.example.kv.ReleaseSample#releases";
     private static final String FIRST_RELEASE = "136167b";
-    private static final String PASSWORD = "fixture password";
+    static final String PASSWORD = "fixture password";
     private static final SecretKey GREETING = new SecretKey("app.greeting");
     private static final SecretKey ACCESS_KEY = new SecretKey("s3.access_key");
 

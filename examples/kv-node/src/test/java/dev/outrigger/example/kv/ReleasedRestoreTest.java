@@ -3,16 +3,11 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.Backups;
-import dev.outrigger.backup.BackupsBuilder;
-import dev.outrigger.http.Permission;
-import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.netty.OpsSidecar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,14 +37,7 @@ final class ReleasedRestoreTest {
 
     private void start() throws IOException {
         close();
-        BackupsBuilder builder = host.backups().root(sample.location());
-        Backups backups = builder.signingKey(NotesHost.SIGNING_KEY).open();
-        sidecar = OpsSidecar.builder("notes-1")
-                .listen("127.0.0.1", 0)
-                .drainDelay(Duration.ZERO)
-                .auth(BearerAuth.of("test", AdminClient.TOKEN, Permission.WRITE))
-                .install(backups)
-                .start();
+        sidecar = NotesHost.start(host.backups(), sample);
         admin = new AdminClient(sidecar.address().getPort());
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.outrigger.metrics.MetricsFeature;
@@ -50,6 +51,10 @@ final class ReleasedSettingsTest {
                 .forEach(word -> facts.add("setting metrics-features takes " + word));
 
         SETTINGS.assertKeptIn(facts);
+        assertThat(Setting.values())
+                .as("each setting must reach the list of the next release")
+                .allMatch(setting ->
+                        facts.stream().anyMatch(fact -> fact.startsWith("setting " + key(setting) + " is read")));
     }
 
     private static String key(Enum<?> constant) {
