@@ -41,6 +41,12 @@ final class KvSampleWriter {
             post("/restore", "\"backup_id\":\"tuesday\",\"restore_mode\":\"overwrite\",");
             assertThat(admin.jobs()).hasSize(6);
         }
+        // Each start writes these again. They would add megabytes, and details of the machine.
+        Files.delete(sample.data().resolve("rocksdb/LOG"));
+        Path libraries = Files.createDirectories(sample.data().resolve("native"));
+        for (Path library : ReleaseSample.files(libraries)) {
+            Files.delete(library);
+        }
         sample.saveAsNext();
     }
 
