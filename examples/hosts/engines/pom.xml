@@ -28,6 +28,12 @@
             <version>2.5.252</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>org.hsqldb</groupId>
+            <artifactId>hsqldb</artifactId>
+            <version>2.7.4</version>
+            <scope>test</scope>
+        </dependency>
         <!-- The last that runs on Java 17. -->
         <dependency>
             <groupId>org.apache.lucene</groupId>

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.host.ClosedTables;
+import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.RestoreId;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Knows where the tables of the host and the files of the library are. Safe for use by many threads. */
 abstract sealed class DataDirectory implements TableLayout permits Subdirectories, SingleDirectory {
@@ -29,6 +31,7 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
     final Path realOwn;
     final StagingDirectory staging;
     final Reopening reopening;
+    final UnclosedFiles unclosed;
 
     DataDirectory(DirectoryTablesBuilder settings, Path own, Path realOwn) {
         this.settings = settings;
@@ -36,6 +39,7 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
         this.realOwn = realOwn;
         this.staging = new StagingDirectory(own.resolve("restores"));
         this.reopening = new Reopening(settings, this);
+        this.unclosed = new UnclosedFiles(settings, this);
     }
 
     abstract List<TableName> tables() throws IOException;
@@ -57,9 +61,17 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
     /** Returns that directory as the system names it in its lists of open files and mounts. */
     abstract Path realDirectory(TableName table);
 
+    /** Returns the obstacles that show without closing a table. */
+    abstract List<RestoreObstacle> obstaclesOnDisk() throws IOException;
+
     /** Returns a directory that exists on the file system of the tables. */
     final Path volume() {
         return own.resolveSibling("");
+    }
+
+    @Override
+    public final List<RestoreObstacle> obstacles() throws IOException {
+        return Stream.concat(obstaclesOnDisk().stream(), unclosed.obstacles().stream()).toList();
     }
 
     @Override
@@ -79,6 +91,7 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
         List<String> warnings = new ArrayList<>();
         if (snapshot instanceof DirectorySnapshot taken) {
             whyNotRestorable(taken.table().name).ifPresent(warnings::add);
+            unclosed.obstacleOf(taken.table().name).map(RestoreObstacle::describe).ifPresent(warnings::add);
             long bytes = taken.files().stream().mapToLong(ShardFile::bytes).sum();
             long volume = new File(volume().toString()).getTotalSpace();
             if (volume > 0 && bytes > volume) {

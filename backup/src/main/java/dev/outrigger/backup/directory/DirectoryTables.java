@@ -48,7 +48,8 @@ import java.util.concurrent.locks.Lock;
  *       table is closed meanwhile. If a linked file changes all the same, the backup takes another snapshot that copies all files.
  *   <li>A restored table replaces the old one with two renames while the host has closed it. If the process ends in between, the next
  *       {@linkplain DirectoryTablesBuilder#open() start} puts the old table back, and the restore continues. If the host cannot open the
- *       restored table, the old one is put back too.
+ *       restored table, the old one is put back too. On Linux, a restore fails and changes nothing if the close action leaves a file open
+ *       for writing, unless that file is {@linkplain DirectoryTablesBuilder#excluded excluded} or an empty lock file.
  *   <li>A directory with several tables also contains {@code .outrigger}, and a restored table the file
  *       {@code .outrigger-restore}. Names that begin with a dot are not tables. Neither are {@code lost+found} and the
  *       directories that hold the state or a backup root.
@@ -203,9 +204,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     private LiveTable live(TableName table) throws IOException {
         Path directory = data.directory(table);
-        return liveTables.computeIfAbsent(
-                table,
-                name -> new LiveTable(name, directory, data.realDirectory(name), guard, data.reopening, settings));
+        return liveTables.computeIfAbsent(table, name -> new LiveTable(name, directory, data, guard));
     }
 
     @Override
@@ -358,6 +357,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         }
         try {
             requireReplaceable(staged); // The engine may have written its first file when it was closed.
+            data.unclosed.requireNone(table);
             exchange.run();
             settings.opener.run(table);
         } catch (Exception | Error e) { // Perhaps there is no memory to open the table.
@@ -379,6 +379,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         TableName table = staged.table();
         boolean interrupted = Thread.interrupted(); // Otherwise no file could be written here.
         try {
+            closeIfHalfOpen(staged);
             revert(new Staging(staged.restore(), table));
             if (replaces) {
                 settings.opener.run(table);
@@ -394,6 +395,18 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** An opener can fail after it has started the engine, which would then go on with the rejected files. */
+    private void closeIfHalfOpen(StagedTable staged) {
+        TableName table = staged.table();
+        try {
+            if (exchange(staged.restore(), table).isInPlace() && data.unclosed.hasAny(table)) {
+                settings.closer.run(table);
+            }
+        } catch (Exception e) {
+            LOG.warn("The host may still use the rejected files of table {}. Restart the node", table, e);
         }
     }
 

@@ -118,7 +118,7 @@ public final class DirectoryTablesBuilder {
     /**
      * Names the files and directories within a table that a backup leaves out, such as lock files and caches. A
      * snapshot never opens them, and does not close the table because of them. A restore removes them with the table
-     * that it replaces, and names them in its warnings.
+     * that it replaces, and names them in its warnings. It does so even if they are still open for writing.
      *
      * <p>Default: nothing is left out.
      *

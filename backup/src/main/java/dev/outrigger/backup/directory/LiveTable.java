@@ -25,6 +25,7 @@ final class LiveTable {
     final Path directory;
     final LockGuard guard;
     final Reopening reopening;
+    final UnclosedFiles unclosed;
 
     /** Whether a linked file of the last snapshot was changed, so that the next one copies all files. */
     final AtomicBoolean isStale = new AtomicBoolean();
@@ -43,19 +44,14 @@ final class LiveTable {
     private Optional<OpenFiles> mappings = Optional.empty();
     private long mappingsUntilNanos;
 
-    LiveTable(
-            TableName name,
-            Path directory,
-            Path realDirectory,
-            LockGuard guard,
-            Reopening reopening,
-            DirectoryTablesBuilder settings) {
+    LiveTable(TableName name, Path directory, DataDirectory data, LockGuard guard) {
         this.name = name;
         this.directory = directory;
-        this.realDirectory = realDirectory;
+        this.realDirectory = data.realDirectory(name);
         this.guard = guard;
-        this.reopening = reopening;
-        this.settings = settings;
+        this.reopening = data.reopening;
+        this.unclosed = data.unclosed;
+        this.settings = data.settings;
     }
 
     /** Returns the directory in which open files of some tables are looked for. Each one there costs time, and one on a hung mount blocks. */

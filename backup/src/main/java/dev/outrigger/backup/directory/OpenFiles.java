@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,9 @@ final class OpenFiles {
     /** The fields before the path in a line of {@code maps}: addresses, permissions, offset, device and inode. */
     private static final int FIELDS_BEFORE_PATH = 5;
 
+    /** The system appends this to the path of an open file that was deleted. */
+    private static final Pattern DELETED = Pattern.compile(" \\(deleted\\)$");
+
     /** The first number is the soft limit. */
     private static final Pattern DESCRIPTOR_LIMIT = Pattern.compile("Max open files +(\\d{1,18}) ");
 
@@ -39,6 +44,9 @@ final class OpenFiles {
     // By the identity of the file; without those that are only read.
     private final Map<Object, Use> uses = new HashMap<>();
     private final Map<Object, List<Path>> descriptors = new HashMap<>();
+
+    /** The paths of those files, by descriptor. */
+    private final Map<Path, Path> paths = new HashMap<>();
 
     private int descriptorCount;
 
@@ -132,14 +140,44 @@ final class OpenFiles {
         return false;
     }
 
+    /**
+     * Returns the files below a directory that are still open for writing by a descriptor that they had. Includes deleted
+     * files. Leaves out lock files, which are locked and empty.
+     *
+     * @param directory a real path, to which the results are relative
+     */
+    SortedSet<String> stillWritten(Path directory) throws IOException {
+        SortedSet<String> files = new TreeSet<>();
+        for (Map.Entry<Path, Path> entry : paths.entrySet()) {
+            if (entry.getValue().startsWith(directory)) {
+                addIfWritten(entry.getKey(), directory, files);
+            }
+        }
+        return files;
+    }
+
+    private void addIfWritten(Path descriptor, Path directory, SortedSet<String> files) throws IOException {
+        try {
+            Path file = Files.readSymbolicLink(descriptor); // The number may belong to another file by now.
+            Use use = file.startsWith(directory) ? useOf(descriptor) : Use.NONE;
+            if ((use.writes() || use.appends()) && !(use.locks() && Files.size(descriptor) == 0)) {
+                files.add(DELETED.matcher(directory.relativize(file).toString()).replaceFirst(""));
+            }
+        } catch (IOException e) {
+            throwUnlessClosed(descriptor, e);
+        }
+    }
+
     private void readDescriptors(Path directory) throws IOException {
         try (DirectoryStream<Path> all = Files.newDirectoryStream(process.resolve("fd"))) {
             for (Path descriptor : all) {
                 descriptorCount++;
                 try {
                     // The path comes first: to ask a file on a hung mount for its identity would block.
-                    Use use = Files.readSymbolicLink(descriptor).startsWith(directory) ? useOf(descriptor) : Use.NONE;
+                    Path path = Files.readSymbolicLink(descriptor);
+                    Use use = path.startsWith(directory) ? useOf(descriptor) : Use.NONE;
                     if (!use.equals(Use.NONE)) {
+                        paths.put(descriptor, path);
                         Object file = identityOf(descriptor);
                         uses.merge(file, use, Use::and);
                         descriptors

@@ -195,7 +195,7 @@ final class SingleDirectory extends DataDirectory {
     @Override
     public Optional<String> whyNotRestorable(TableName table) throws IOException {
         return table.equals(TABLE)
-                ? obstacles().stream().findFirst().map(RestoreObstacle::describe)
+                ? obstaclesOnDisk().stream().findFirst().map(RestoreObstacle::describe)
                 : Optional.of(describeOther(table));
     }
 
@@ -206,7 +206,7 @@ final class SingleDirectory extends DataDirectory {
     }
 
     @Override
-    public List<RestoreObstacle> obstacles() throws IOException {
+    List<RestoreObstacle> obstaclesOnDisk() throws IOException {
         Optional<RestoreObstacle> ofSystem = renameRules(settings, own).check(TABLE, directory);
         return findMisplaced().or(() -> ofSystem).or(this::findUseByProcess).stream()
                 .toList();

@@ -155,6 +155,7 @@ final class SnapshotGroup implements Closeable {
         }
         return table.closed(reason, () -> {
             table.guard.releaseWhileClosed(table, moment.open());
+            table.unclosed.recordAfterClosing(table.name, moment.open());
             return take(table, links, moment, true);
         });
     }

@@ -252,7 +252,7 @@ final class Subdirectories extends DataDirectory {
     }
 
     @Override
-    public List<RestoreObstacle> obstacles() throws IOException {
+    List<RestoreObstacle> obstaclesOnDisk() throws IOException {
         RenameRules rules = renameRules();
         List<RestoreObstacle> obstacles = new ArrayList<>();
         for (Path entry : FileTree.list(realRoot)) {

@@ -16,10 +16,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -124,13 +130,50 @@ class EnginesTest {
                 await().untilAsserted(() ->
                         send(HttpRequest.newBuilder(URI.create(api).resolve("/ready"))));
                 backUp(0);
-                System.out.println(send(HttpRequest.newBuilder(URI.create(api + "/status")))); // DEBUG
             });
             asOneTable(engine, Files.createDirectory(volume.resolve("rocks")), 1, () -> restore(0, "data", "data"));
 
             assertThat(engine.check(volume.resolve("rocks"))).isEqualTo(100);
         } finally {
             assertThat(run("umount", volume.toString())).isTrue();
+        }
+    }
+
+    /** HSQLDB keeps running without a connection, until it gets the statement SHUTDOWN. */
+    @Test
+    void anEngineThatOutlivesItsCloseActionIsReportedAndLosesNoWrite() throws Exception {
+        Path data = directory.resolve("data");
+        AtomicBoolean shutsDown = new AtomicBoolean();
+        try (DirectoryTables tables = DirectoryTables.oneTable(
+                                data, table -> hsqldb(data, shutsDown.get() ? "SHUTDOWN" : "CHECKPOINT"), table -> {})
+                        .open();
+                OpsSidecar sidecar = start(tables)) {
+            api = "http://127.0.0.1:" + sidecar.address().getPort() + "/api/v1";
+            hsqldb(data, "CREATE TABLE notes (id INT)");
+            hsqldb(data, "INSERT INTO notes VALUES 1");
+            assertThat(post("/backup", 0, "")).contains("'app.log' open for writing");
+            await().untilAsserted(() -> assertThat(send(HttpRequest.newBuilder(URI.create(api + "/status"))))
+                    .contains("a restore would fail", "shut the engine down"));
+
+            assertThat(tryRestore(0, "data", "data")).contains("\"state\":\"failed\"", "'app.log' open for writing");
+            hsqldb(data, "INSERT INTO notes VALUES 2");
+            hsqldb(data, "SHUTDOWN");
+            assertThat(hsqldb(data, "SELECT COUNT(*) FROM notes")).isEqualTo(2);
+
+            shutsDown.set(true);
+            restore(0, "data", "data");
+            assertThat(hsqldb(data, "SELECT COUNT(*) FROM notes")).isOne();
+        } finally {
+            hsqldb(data, "SHUTDOWN");
+        }
+    }
+
+    /** Runs a statement on a new connection. Returns the first number of its result, or 0 if it has no result. */
+    private static int hsqldb(Path data, String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:hsqldb:file:" + data.resolve("app"));
+                Statement statement = connection.createStatement()) {
+            ResultSet result = statement.execute(sql) ? statement.getResultSet() : null;
+            return result != null && result.next() ? result.getInt(1) : 0;
         }
     }
 
@@ -173,16 +216,20 @@ class EnginesTest {
     }
 
     private void restore(int backup, String table, String target) throws Exception {
+        assertThat(tryRestore(backup, table, target)).contains("\"name\":\"" + target + "\",\"status\":\"completed\"");
+    }
+
+    /** Returns the job when it has ended. */
+    private String tryRestore(int backup, String table, String target) throws Exception {
         String answer = post(
                 "/restore",
                 backup,
                 ",\"restore_mode\":\"overwrite\",\"rename\":{\"" + table + "\":\"" + target + "\"}");
         URI job = URI.create(api + "/jobs/" + answer.replaceAll("(?s).*\"job_id\":\"([^\"]+)\".*", "$1"));
-        String ended = await().pollInterval(POLL)
+        return await().pollInterval(POLL)
                 .until(
                         () -> send(HttpRequest.newBuilder(job)),
                         text -> text.matches("(?s).*\"state\":\"(completed|failed)\".*"));
-        assertThat(ended).contains("\"name\":\"" + target + "\",\"status\":\"completed\"");
     }
 
     private String post(String path, int backup, String more) throws Exception {
