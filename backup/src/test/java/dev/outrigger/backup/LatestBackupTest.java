@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LatestBackupTest {
 
     private static final Duration DAY = Duration.ofDays(1);
-    private static final String GOOD = "the last one that this node remembers was completed 0 min ago";
+    private static final String GOOD = "the last backup recorded on this node was completed 0 min ago";
     private static final String NO_ANSWER = "the store of backups is not available: no answer";
     private static final String REFUSED = "failed: the store of backups refuses: 403 AccessDenied";
     private static final String METRIC = "outrigger_backup_latest_failure_timestamp_seconds";
@@ -136,7 +136,7 @@ class LatestBackupTest {
 
     @Test
     void aFailureAfterTheLastGoodBackupIsShownUntilOneIsCompleteAndAfterARestartToo() throws Exception {
-        assertThat(line()).isEqualTo("this node remembers none that was completed");
+        assertThat(line()).isEqualTo("no completed backup is recorded on this node");
         backUpWhile("b1", StoreHooks.NONE, "completed");
         assertThat(line()).isEqualTo(GOOD);
 

@@ -40,7 +40,7 @@ import java.util.function.Supplier;
  *             n3 does not answer
  *   checks    6, all healthy
  *   shards    4 here, all healthy
- *   backup    the last one that this node remembers was completed 20 h ago
+ *   backup    the last backup recorded on this node was completed 20 h ago
  *   jobs      none running
  *   sidecar   Outrigger x.y.z
  *   see       /ready?verbose for the checks, and / for all routes

@@ -122,8 +122,8 @@ public final class BackupMetrics {
      */
     public String lastBackup(Optional<String> failures) {
         String good = backup.lastSuccess()
-                .map(age -> "the last one that this node remembers was completed " + ago(age))
-                .orElse("this node remembers none that was completed");
+                .map(age -> "the last backup recorded on this node was completed " + ago(age))
+                .orElse("no completed backup is recorded on this node");
         long damaged = damaged().count();
         return good
                 + failures.map(text -> "; " + text).orElse("")

@@ -85,7 +85,8 @@ public final class ReplacementSearch {
                         searches.stream()
                                 .filter(search -> !state.clear().contains(search.location))
                                 .flatMap(search -> replacement.found(search.location).stream())
-                                .toList()));
+                                .toList(),
+                        context.dismissRequest()));
     }
 
     /**
