@@ -49,7 +49,7 @@ public final class FailureWarmUp {
         HealthReport healthy = report(options, true);
         HealthReport failed = report(options, false);
         for (Transition change : new TransitionHistory().recordChanges(healthy, failed)) {
-            TransitionLog.message(NAME, change);
+            TransitionLog.message(NAME, change, failed);
         }
         return failed;
     }

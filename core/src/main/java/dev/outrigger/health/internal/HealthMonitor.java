@@ -342,7 +342,8 @@ public final class HealthMonitor implements AutoCloseable {
         HealthReport next = newReport(heartbeat);
         List<Transition> changes = transitions.recordChanges(report, next);
         if (!closed) {
-            log.write(changes); // Before the listeners, which may wait for these lines and then end the process.
+            // Before the listeners, which may wait for these lines and then end the process.
+            log.write(changes, next);
         }
         unpublished = !publisher.publish(next);
         report = next;

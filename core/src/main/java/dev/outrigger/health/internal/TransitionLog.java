@@ -1,5 +1,6 @@
 package dev.outrigger.health.internal;
 
+import dev.outrigger.health.HealthStatus;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import java.util.List;
@@ -18,28 +19,41 @@ final class TransitionLog {
         this.member = member;
     }
 
-    void write(List<Transition> transitions) {
+    /** Logs the changes that have led to a report. */
+    void write(List<Transition> transitions, HealthReport report) {
         try {
-            transitions.forEach(this::write);
+            for (Transition change : transitions) {
+                write(change, report);
+            }
         } catch (OutOfMemoryError e) {
             // It matters more that the report is published.
         }
     }
 
-    private void write(Transition change) {
+    private void write(Transition change, HealthReport report) {
         LogEntry.at(LOG, change.level())
                 .with("member", member)
                 .with("subject", change.subject())
                 .with("from", change.from())
                 .with("to", change.to())
                 .with("reason", change.explanation())
-                .log(message(member, change));
+                .log(message(member, change, report));
     }
 
     /** Returns a text such as {@code node-1: check:disk is unhealthy: read-only} or {@code node-1: the node is ready}. */
-    static String message(String member, Transition change) {
+    static String message(String member, Transition change, HealthReport report) {
         String subject = change.subject().startsWith("check:") ? change.subject() : "the node";
-        String message = member + ": " + subject + " is " + change.to().replace('_', ' ');
+        String message = member + ": " + subject + " is " + change.to().replace('_', ' ') + readiness(change, report);
         return change.explanation().isEmpty() ? message : message + ": " + change.explanation();
+    }
+
+    /** Readers take "healthy" and "degraded" for "ready", and a node that was never ready has no other line to correct them. */
+    private static String readiness(Transition change, HealthReport report) {
+        if (!change.subject().equals("health") || !report.isLive()) {
+            return "";
+        } else if (report.status() == HealthStatus.DEGRADED) {
+            return report.isReady() ? " but ready" : " and not ready";
+        }
+        return report.isReady() ? "" : " but not ready";
     }
 }

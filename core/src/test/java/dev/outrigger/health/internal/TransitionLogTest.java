@@ -49,8 +49,32 @@ class TransitionLogTest {
         assertThat(lines(monitor))
                 .containsExactly(
                         "WARN node-1: check:disk is unhealthy: read-only",
-                        "WARN node-1: the node is degraded: check:disk: read-only",
+                        "WARN node-1: the node is degraded and not ready: check:disk: read-only",
                         "WARN node-1: the node is not ready: check:disk: read-only");
+    }
+
+    @Test
+    void aNodeThatWasNeverReadyIsNotJustCalledDegraded() {
+        check.setResult(HealthResult.unhealthy("read-only"));
+        ManualMonitor monitor = new ManualMonitor(
+                HealthMonitor.builder().member("node-1").check("disk", CheckOptions.readiness(), check));
+        monitor.runDueChecks();
+
+        assertThat(lines(monitor)).endsWith("WARN node-1: the node is degraded and not ready: check:disk: read-only");
+    }
+
+    @Test
+    void aChangeOfHealthSaysWhetherTheNodeIsReady() {
+        ManualMonitor monitor = start(CheckOptions.readiness().nonCritical());
+        check.setResult(HealthResult.unhealthy("slow"));
+        monitor.advanceAndRun(Duration.ofSeconds(5));
+        gate.close("table orders");
+        check.setResult(HealthResult.healthy());
+        monitor.advanceAndRun(Duration.ofSeconds(5));
+
+        assertThat(lines(monitor))
+                .contains("WARN node-1: the node is degraded but ready: check:disk: slow")
+                .endsWith("INFO node-1: the node is healthy but not ready");
     }
 
     @Test
@@ -125,7 +149,7 @@ class TransitionLogTest {
                 .containsExactly(
                         "WARN node-1: the node is not ready: gate:restoring: table orders. "
                                 + BuiltInReason.RESTORING.action(),
-                        "WARN node-1: the node is degraded: shards: 1 of 1 here unavailable. "
+                        "WARN node-1: the node is degraded and not ready: shards: 1 of 1 here unavailable. "
                                 + BuiltInReason.SHARDS_UNAVAILABLE.action());
     }
 }
