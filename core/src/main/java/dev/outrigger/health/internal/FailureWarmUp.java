@@ -51,6 +51,7 @@ public final class FailureWarmUp {
         for (Transition change : new TransitionHistory().recordChanges(healthy, failed)) {
             TransitionLog.message(NAME, change, failed);
         }
+        new LoggedCauses().takeDue(failed);
         return failed;
     }
 

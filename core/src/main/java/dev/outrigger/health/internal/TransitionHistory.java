@@ -83,18 +83,23 @@ final class TransitionHistory {
 
     private static void addCheck(List<Transition> found, HealthReport report, CheckReport before, CheckReport after) {
         if (before.status() != after.status()) {
-            Explanation explanation = Explanation.of(after);
-            boolean isHealthy = after.status() == CheckStatus.HEALTHY;
-            found.add(new Transition(
-                    report.time(),
-                    level(report, after),
-                    "check:" + after.name(),
-                    before.status().label(),
-                    after.status().label(),
-                    isHealthy ? "" : explanation.message(),
-                    isHealthy ? "" : explanation.text(),
-                    after.stack()));
+            found.add(ofCheck(report, before.status(), after));
         }
+    }
+
+    /** Describes a check of a report, which had another status or another cause before. */
+    static Transition ofCheck(HealthReport report, CheckStatus before, CheckReport check) {
+        Explanation explanation = Explanation.of(check);
+        boolean isHealthy = check.status() == CheckStatus.HEALTHY;
+        return new Transition(
+                report.time(),
+                level(report, check),
+                "check:" + check.name(),
+                before.label(),
+                check.status().label(),
+                isHealthy ? "" : explanation.message(),
+                isHealthy ? "" : explanation.text(),
+                check.stack());
     }
 
     private static Level level(HealthReport report, CheckReport check) {

@@ -5,12 +5,13 @@ import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import java.util.List;
 
-/** Logs status changes. */
+/** Logs status changes, and new causes of the same status. Guarded by the lock of the monitor. */
 final class TransitionLog {
 
     private static final Log LOG = Log.of("outrigger.health");
 
     private final String member;
+    private final LoggedCauses causes = new LoggedCauses();
 
     /**
      * @param member the name of this node
@@ -23,6 +24,9 @@ final class TransitionLog {
     void write(List<Transition> transitions, HealthReport report) {
         try {
             for (Transition change : transitions) {
+                write(change, report);
+            }
+            for (Transition change : causes.takeDue(report)) {
                 write(change, report);
             }
         } catch (OutOfMemoryError e) {

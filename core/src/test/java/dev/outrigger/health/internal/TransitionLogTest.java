@@ -11,6 +11,7 @@ import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -117,6 +118,56 @@ class TransitionLogTest {
         monitor.advanceAndRun(Duration.ofSeconds(5));
 
         assertThat(lines(monitor)).contains("WARN node-1: check:disk is unhealthy: full. Free space on /data");
+    }
+
+    @Test
+    void aNewCauseOfTheSameStatusIsLoggedOnceAndIsNoTransition() {
+        ManualMonitor monitor = startFailing(CheckOptions.readiness(), () -> "not mounted");
+        List<Transition> transitions = monitor.healthMonitor.transitions();
+        check.setResult(HealthResult.unhealthy("read-only"));
+        monitor.advanceAndRun(Duration.ofMinutes(1));
+
+        assertThat(lines(monitor)).containsExactly("WARN node-1: check:disk is unhealthy: read-only");
+        assertThat(monitor.healthMonitor.transitions()).isEqualTo(transitions);
+    }
+
+    @Test
+    void newNumbersWaitForTenMinutesAndDoNotDelayNewWords() {
+        ManualMonitor monitor = startFailing(CheckOptions.readiness(), () -> check.calls() * 0.75 + " GB missing");
+        monitor.advanceAndRun(Duration.ofMinutes(9));
+        assertThat(lines(monitor)).isEmpty();
+
+        monitor.advanceAndRun(Duration.ofMinutes(2));
+        assertThat(lines(monitor)).singleElement().asString().endsWith(" GB missing");
+
+        check.setResult(HealthResult.unhealthy("read-only"));
+        monitor.advanceAndRun(Duration.ofSeconds(5));
+        assertThat(lines(monitor)).endsWith("WARN node-1: check:disk is unhealthy: read-only");
+    }
+
+    @Test
+    void wordsThatAlwaysChangeDoNotFloodTheLogAndTheLastOnesAppear() {
+        ManualMonitor monitor = startFailing(CheckOptions.readiness(), () -> "x".repeat(check.calls()));
+        monitor.advanceAndRun(Duration.ofMinutes(20));
+        assertThat(lines(monitor)).hasSizeBetween(5, 11);
+
+        check.setResult(HealthResult.unhealthy("read-only"));
+        monitor.advanceAndRun(Duration.ofMinutes(10));
+        assertThat(lines(monitor)).endsWith("WARN node-1: check:disk is unhealthy: read-only");
+    }
+
+    @Test
+    void aPassThatDoesNotEndTheFailureIsNoNewCause() {
+        ManualMonitor monitor = startFailing(CheckOptions.readiness().rise(3), () -> "read-only");
+        check.setCheck(() -> check.calls() % 2 == 0 ? HealthResult.healthy() : HealthResult.unhealthy("read-only"));
+        monitor.advanceAndRun(Duration.ofMinutes(1));
+
+        assertThat(lines(monitor)).isEmpty();
+    }
+
+    private ManualMonitor startFailing(CheckOptions options, Supplier<String> message) {
+        check.setCheck(() -> HealthResult.unhealthy(message.get()));
+        return start(options);
     }
 
     @Test
