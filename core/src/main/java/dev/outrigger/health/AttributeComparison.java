@@ -75,10 +75,16 @@ record AttributeComparison(String attribute, String expected, Predicate<Object> 
         if (seen instanceof Number) {
             return number(seen).flatMap(value -> number(text).map(other -> value.compareTo(other) == 0));
         } else if (seen instanceof Boolean) {
-            boolean isBoolean = TypedValues.is(text, "true") || TypedValues.is(text, "false");
-            return isBoolean ? Optional.of(TypedValues.is(text, seen.toString())) : Optional.empty();
+            return truthValue(text).map(seen::equals);
         }
         return Optional.of(text(seen).equals(text));
+    }
+
+    private static Optional<Boolean> truthValue(String text) {
+        return Stream.of(true, false)
+                .filter(value -> TypedValues.is(text, value.toString())
+                        || isEqual(value ? 1 : 0, text).orElse(false))
+                .findFirst();
     }
 
     private static String text(Object value) {
@@ -87,6 +93,9 @@ record AttributeComparison(String attribute, String expected, Predicate<Object> 
 
     /** Reads the text of a number, since a double would round large longs, and change a float such as 0.1. */
     private static Optional<BigDecimal> number(Object value) {
+        if (value instanceof Boolean isTrue) { // As the metrics show it.
+            return Optional.of(isTrue ? BigDecimal.ONE : BigDecimal.ZERO);
+        }
         try {
             return Optional.of(new BigDecimal(value.toString().strip()));
         } catch (NumberFormatException e) {

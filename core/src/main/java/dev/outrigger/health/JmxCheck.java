@@ -73,7 +73,8 @@ public final class JmxCheck implements HealthCheck {
 
     /**
      * Requires that an attribute has one of these values. Numbers are compared by their value, so {@code 3},
-     * {@code 3.0} and {@code "3"} are the same. Texts must have the same case.
+     * {@code 3.0} and {@code "3"} are the same. A boolean also counts as 1 or 0, as in the metrics. Texts must have the
+     * same case.
      *
      * @throws IllegalArgumentException if the attribute is blank, or there is no value
      */

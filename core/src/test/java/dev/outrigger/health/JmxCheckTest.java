@@ -63,6 +63,8 @@ class JmxCheckTest {
                 Arguments.of(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE - 1),
                 Arguments.of(new AtomicLong(7), 7.0, 8),
                 Arguments.of(true, "TRUE", false),
+                Arguments.of(true, "1", "0"),
+                Arguments.of(false, 0.0, 1),
                 Arguments.of(Thread.State.NEW, "NEW", Thread.State.BLOCKED),
                 Arguments.of("leading", "leading", "Leading"));
     }
@@ -96,8 +98,21 @@ class JmxCheckTest {
                 .noneMatch(JmxCheckTest::passes);
     }
 
+    @Test
+    void aBooleanIsOneOrZeroAndNoOtherValue() throws JMException {
+        register("db:type=State", () -> true);
+
+        assertThat(List.of(check.above("Value", 0), check.atMost("Value", 1))).allMatch(JmxCheckTest::passes);
+        assertThat(List.of(
+                        check.below("Value", 1),
+                        check.is("Value", 2),
+                        check.isNot("Value", 2),
+                        check.isNot("Value", "flase")))
+                .noneMatch(JmxCheckTest::passes);
+    }
+
     static Stream<Object> incomparable() {
-        return Stream.of(null, Double.NaN, List.of(1), true);
+        return Stream.of(null, Double.NaN, List.of(1));
     }
 
     @ParameterizedTest
