@@ -33,6 +33,9 @@ final class AgentSettings {
 
     static final String PATTERNS = "patterns of MBeans, separated by semicolons";
 
+    static final String PATTERN_REMEDY =
+            "compare the pattern with the names of the product's MBeans, including all keys and quotes.";
+
     /** Neither the products with presets nor jmx_exporter use this port. */
     private static final Map<String, String> DEFAULTS = Map.of("address", "127.0.0.1", "port", "9180");
 

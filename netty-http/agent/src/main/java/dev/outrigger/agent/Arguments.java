@@ -23,7 +23,7 @@ final class Arguments {
             if (parts.length == 2 && values.putIfAbsent(name, parts[1]) != null) {
                 faults.add("option: '" + name + "' twice (expected: once; " + COMMA_REMEDY + ")");
             } else if (parts.length == 1 && !name.isEmpty()) {
-                faults.add("option: '" + name + "' (expected: name=value, as in preset=kafka,port=9180; " + COMMA_REMEDY
+                faults.add("option: '" + name + "' (expected: name=value, as in port=9180,node-id=n1; " + COMMA_REMEDY
                         + ")");
             }
         }

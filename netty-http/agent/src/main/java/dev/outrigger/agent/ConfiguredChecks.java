@@ -25,7 +25,7 @@ final class ConfiguredChecks {
             CheckOptions.readiness().interval(Duration.ofSeconds(1)).timeout(Duration.ofSeconds(5));
 
     private static final String WHILE_MISSING =
-            "This is normal while the node starts or stops. At other times, check the preset and the pattern.";
+            "This is normal while the node starts or stops. At other times, " + AgentSettings.PATTERN_REMEDY;
 
     private static final String PREFIX = "check-";
     private static final String COMPARISONS =

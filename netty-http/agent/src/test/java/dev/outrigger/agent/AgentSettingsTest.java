@@ -150,7 +150,28 @@ class AgentSettingsTest {
         try (OpsSidecar sidecar = sidecar(options, Map.of()).start()) {
             await().untilAsserted(() -> assertThat(get(sidecar, "/ready"))
                     .contains("is normal", "Connect")
-                    .doesNotContain("Repair"));
+                    .doesNotContain("Repair", "preset"));
+        }
+    }
+
+    @Test
+    void aPatternNeedsTheQuotesOfAValueOrAWildcardAndLabelsHaveNone() throws Exception {
+        MBeanServer mbeans = ManagementFactory.getPlatformMBeanServer();
+        ObjectName queue = new ObjectName("quoted:broker=\"0.0.0.0\",queue=\"orders\"");
+        Path file = Files.writeString(directory.resolve("agent.properties"), """
+                mbeans = quoted:broker="0.0.0.0",*
+                check-quotes-mbeans = quoted:broker="0.0.0.0",queue="ord*"
+                check-wildcard-mbeans = quoted:broker=*,*
+                check-bare-mbeans = quoted:broker=0.0.0.0,*
+                """);
+        mbeans.registerMBean(new StandardMBean(() -> 12, QueueMBean.class), queue);
+
+        try (OpsSidecar sidecar = sidecar("port=0,config=" + file, Map.of()).start()) {
+            await().untilAsserted(() -> assertThat(get(sidecar, "/readyz?verbose"))
+                    .contains("[+]quotes ok", "[+]wildcard ok", "[-]bare failed: no MBean matches"));
+            assertThat(get(sidecar, "/metrics")).contains("quoted_length{broker=\"0.0.0.0\",queue=\"orders\"} 12");
+        } finally {
+            mbeans.unregisterMBean(queue);
         }
     }
 
