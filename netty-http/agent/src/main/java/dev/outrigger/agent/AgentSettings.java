@@ -27,6 +27,7 @@ final class AgentSettings {
             "check-*-mbeans",
             "check-*-attribute",
             "check-*-expect",
+            "check-*-optional",
             "check-*-effect",
             "check-*-scope",
             "check-*-action");

@@ -2,6 +2,7 @@ package dev.outrigger.agent;
 
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
+import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.JmxCheck;
@@ -64,8 +65,35 @@ final class ConfiguredChecks {
                 .orElseThrow();
         JmxCheck check = withComparison(exists, settings, prefix);
         Optional<String> action = settings.read(prefix + "action", "what an operator should do", text -> text);
+        HealthCheck required = () -> run(exists, check, action);
         sidecar.check(
-                name, effect.equals("degraded") ? options.nonCritical() : options, () -> run(exists, check, action));
+                name,
+                effect.equals("degraded") ? options.nonCritical() : options,
+                isOptional(settings, prefix) ? passingWhileMissing(exists, required) : required);
+    }
+
+    private static boolean isOptional(Settings settings, String prefix) {
+        boolean optional = AgentSettings.choice(settings, prefix + "optional", "false", "true")
+                .equals("true");
+        if (optional) { // Without a comparison, the check could never fail.
+            requireBeside(settings, prefix + "optional", prefix + "attribute");
+        }
+        return optional;
+    }
+
+    private static HealthCheck passingWhileMissing(JmxCheck exists, HealthCheck check) {
+        return () -> {
+            if (isMissing(exists)) {
+                return HealthResult.healthy();
+            }
+            HealthResult result = check.check();
+            // The last MBean may have gone in the meantime.
+            return result.status() != HealthStatus.HEALTHY && isMissing(exists) ? HealthResult.healthy() : result;
+        };
+    }
+
+    private static boolean isMissing(JmxCheck exists) {
+        return !PlatformServer.exists() || exists.check().status() != HealthStatus.HEALTHY;
     }
 
     private static JmxCheck withComparison(JmxCheck exists, Settings settings, String prefix) {
@@ -114,7 +142,7 @@ final class ConfiguredChecks {
             return result;
         }
         // The action of a comparison is for a bad value. A node that only starts must not ask for a new disk.
-        boolean nothingToCompare = !check.equals(exists) && exists.check().status() != HealthStatus.HEALTHY;
+        boolean nothingToCompare = !check.equals(exists) && isMissing(exists);
         return result.withAction(nothingToCompare ? WHILE_MISSING : action.orElse(null));
     }
 }

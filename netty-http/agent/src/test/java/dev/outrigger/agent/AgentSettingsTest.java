@@ -94,6 +94,7 @@ class AgentSettingsTest {
             maintenance=true,address=0.0.0.0     | token-file too
             check-brokr-effect=none              | check-brokr-mbeans too
             check-a-mbeans=a:*,check-a-expect=1  | check-a-attribute too
+            check-a-mbeans=a:*,check-a-optional=true | check-a-attribute too
             check-a-mbeans=a:*,check-a-effect=x  | unready or degraded or none
             """)
     void aWrongOptionIsNamed(String options, String message) {
@@ -202,9 +203,10 @@ class AgentSettingsTest {
             assertThat(sidecar.isReady()).isFalse();
 
             mbeans.registerMBean(new StandardMBean(() -> "RUNNING", ServerMBean.class), server);
+            await("healthy without a queue").until(() -> sidecar.isReady() && sidecar.status() == HealthStatus.HEALTHY);
+
             mbeans.registerMBean(new StandardMBean(length::get, QueueMBean.class), queue);
-            await().until(() -> sidecar.isReady() && sidecar.status() == HealthStatus.HEALTHY);
-            assertThat(get(sidecar, "/metrics")).contains(firstBlock(guide, "text"));
+            await().untilAsserted(() -> assertThat(get(sidecar, "/metrics")).contains(firstBlock(guide, "text")));
 
             length.set(1000);
             await().until(() -> sidecar.status() == HealthStatus.DEGRADED);

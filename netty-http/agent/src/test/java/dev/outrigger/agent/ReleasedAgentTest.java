@@ -54,6 +54,7 @@ class ReleasedAgentTest {
             check-a-mbeans a:*;b:*
             check-a-attribute Value
             check-a-expect NORMAL !=1 >1 >=1 <1 <=1
+            check-a-optional true false
             check-a-effect unready degraded none
             check-a-scope local cluster external
             check-a-action Wait
