@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Makes a sidecar of the agent's settings. */
 final class ConfiguredSidecar {
@@ -32,6 +33,10 @@ final class ConfiguredSidecar {
                 .orElseGet(() -> OpsSidecar.builder(hostName().replaceAll("[^!-~]", "_")))
                 .settings(settings)
                 .metrics(metrics(settings));
+        Set<String> ownPatterns = UnmatchedPatterns.ownPatterns(settings);
+        if (!ownPatterns.isEmpty()) {
+            sidecar.metrics(new UnmatchedPatterns(ownPatterns));
+        }
         ConfiguredChecks.addAll(settings, sidecar);
         if (AgentSettings.choice(settings, "maintenance", "false", "true").equals("true")) {
             // The library refuses this too, but its remedies are methods.

@@ -124,6 +124,23 @@ class AgentJarIT {
     }
 
     @Test
+    void aPatternWithoutMBeansIsLoggedOnceAndSoIsItsFirstMatch() throws IOException {
+        try (Running host = start("mbeans=host:*;java.lang:type=Memory")) {
+            awaitAnswer("/metrics", 200, "java_lang_thread_count");
+            awaitAnswer("/metrics", 200, "java_lang_thread_count");
+            step("serve");
+
+            await().untilAsserted(() -> {
+                Answer.of(port, "/metrics");
+                assertThat(host.output()).contains("INFO metrics: an MBean now matches host:*");
+            });
+            assertThat(host.output())
+                    .containsOnlyOnce("WARN metrics: no MBean matches host:* yet")
+                    .doesNotContain("type=Memory");
+        }
+    }
+
+    @Test
     void aPortInUseIsLoggedOnceAndTakenWhenItIsFree() throws IOException {
         ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
         try (other;

@@ -190,6 +190,13 @@ class AgentSettingsTest {
     }
 
     @Test
+    void thePatternsOfAPresetMayMatchNothing() {
+        Settings settings = AgentSettings.read(new Arguments("preset=kafka,extra-mbeans=a:*"), Map.of());
+
+        assertThat(UnmatchedPatterns.ownPatterns(settings)).containsExactly("a:*");
+    }
+
+    @Test
     void theGuidesFileGivesChecksAndMetricsToAProductWithoutAPreset() throws Exception {
         String guide = Files.readString(ProjectFiles.file("docs/guides/agent.md"));
         Path file = Files.writeString(directory.resolve("agent.properties"), firstBlock(guide, "properties"));

@@ -1,0 +1,67 @@
+package dev.outrigger.agent;
+
+import dev.outrigger.health.HealthStatus;
+import dev.outrigger.health.JmxCheck;
+import dev.outrigger.metrics.MetricFamily;
+import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.settings.Settings;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Logs the patterns of metrics that match no MBean at the first scrape, and later their first match. It is a source
+ * without metrics, so that the line appears when somebody looks for them. Called by one thread at a time.
+ */
+final class UnmatchedPatterns implements MetricsSource {
+
+    private final Set<String> unmatched;
+    private boolean warned;
+
+    UnmatchedPatterns(Set<String> patterns) {
+        unmatched = new LinkedHashSet<>(patterns);
+    }
+
+    /** Leaves out the patterns of a preset, which also covers roles and versions that a node does not have. */
+    static Set<String> ownPatterns(Settings settings) {
+        Set<String> patterns = new LinkedHashSet<>();
+        for (String name : List.of("mbeans", "extra-mbeans")) {
+            settings.read(name, AgentSettings.PATTERNS, text -> List.of(AgentSettings.patterns(text)))
+                    .ifPresent(patterns::addAll);
+        }
+        settings.read("preset", Presets.EXPECTED, name -> name)
+                .flatMap(Presets::settings)
+                .map(preset -> List.of(AgentSettings.patterns(preset.getOrDefault("mbeans", ""))))
+                .ifPresent(ofPreset -> ofPreset.forEach(patterns::remove));
+        return patterns;
+    }
+
+    @Override
+    public String name() {
+        return "jmx-patterns";
+    }
+
+    @Override
+    public List<MetricFamily> collect() {
+        // A scrape creates the MBean server, unless only the host can.
+        if (!unmatched.isEmpty() && (PlatformServer.exists() || !PlatformServer.onlyHostCanCreate())) {
+            List.copyOf(unmatched).forEach(this::lookUp);
+            warned = true;
+        }
+        return List.of();
+    }
+
+    private void lookUp(String pattern) {
+        if (JmxCheck.of(pattern).check().status() == HealthStatus.HEALTHY) {
+            unmatched.remove(pattern);
+            if (warned) {
+                Agent.LOG.info("metrics: an MBean now matches {}", pattern);
+            }
+        } else if (!warned) {
+            Agent.LOG.warn(
+                    "metrics: no MBean matches {} yet. If one should exist by now, {}",
+                    pattern,
+                    AgentSettings.PATTERN_REMEDY);
+        }
+    }
+}
