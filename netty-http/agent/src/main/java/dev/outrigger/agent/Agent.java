@@ -109,7 +109,8 @@ final class Agent {
     private void startWhenFree(OpsSidecarBuilder builder, InetSocketAddress address) {
         String logged = "";
         while (!sidecar.isDone()) {
-            String obstacle = "Port " + address.getPort() + " of " + address.getHostString() + " is in use";
+            String obstacle = "Port " + address.getPort() + " of " + address.getHostString()
+                    + " is in use. If this process is a command-line tool, give the -javaagent option only to the server";
             try {
                 if (bindError(address).isEmpty()) { // Much cheaper than a start that fails.
                     startUnlessPortInUse(builder);

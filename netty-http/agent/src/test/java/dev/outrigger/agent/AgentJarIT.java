@@ -152,7 +152,7 @@ class AgentJarIT {
             assertThat(Answer.of(port, "/metrics").body()).contains("java_lang_thread_count");
             assertThat(Answer.of(port, "POST", "/admin/maintenance", "{}").status())
                     .isEqualTo(404);
-            assertThat(host.output()).containsOnlyOnce("is in use");
+            assertThat(host.output()).containsOnlyOnce("is in use").contains("option only to the server");
         }
     }
 
