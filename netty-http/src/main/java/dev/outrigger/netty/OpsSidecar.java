@@ -223,6 +223,7 @@ public final class OpsSidecar implements AutoCloseable {
         attempt(parts.monitor::close);
         parts.verdictNotifiers.forEach(notifier -> attempt(notifier::close));
         attempt(() -> parts.runRecorder.ifPresent(RunRecorder::close));
+        attempt(() -> LOG.info("{}: the sidecar is closed", parts.context.nodeId()));
         attempt(parts.logLease::close);
         closed.countDown();
         if (interrupted) {

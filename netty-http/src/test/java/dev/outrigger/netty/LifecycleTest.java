@@ -357,4 +357,16 @@ final class LifecycleTest {
             assertThat(log.lines()).contains("INFO node-1: the sidecar drains for 20 ms");
         }
     }
+
+    @Test
+    void theLastLineSaysOnceThatTheSidecarIsClosed() {
+        try (LogCapture log = LogCapture.of("outrigger.sidecar", Level.INFO)) {
+            OpsSidecar sidecar = builder().start();
+            sidecar.close();
+            sidecar.close();
+
+            String closed = "INFO node-1: the sidecar is closed";
+            assertThat(log.lines()).endsWith(closed).containsOnlyOnce(closed);
+        }
+    }
 }

@@ -23,6 +23,8 @@ final class Agent {
 
     static final Logger LOG = new StandardErrorLogger("outrigger.agent");
 
+    private static final long LAST_LINE_MILLIS = 200;
+
     private final Settings settings;
     private final CompletableFuture<OpsSidecar> sidecar = new CompletableFuture<>();
 
@@ -68,10 +70,21 @@ final class Agent {
         }
         daemon("outrigger-agent-start", () -> startWhenFree(builder, address)).start();
         // No close(): the hooks of the host run at the same time, and it must be seen as live until they end.
-        Runtime.getRuntime()
-                .addShutdownHook(daemon("outrigger-agent-drain", () -> sidecar.thenAccept(OpsSidecar::drain)));
+        Runtime.getRuntime().addShutdownHook(daemon("outrigger-agent-drain", () -> sidecar.thenAccept(Agent::drain)));
         if (settings.value(Setting.DRAIN_SECONDS).isPresent()) {
             LOG.warn("drain-seconds has no effect, since the agent never delays the end of the process");
+        }
+    }
+
+    private static void drain(OpsSidecar running) {
+        running.drain();
+        // The JVM waits for this hook, so the hook must not write to a standard error that may be blocked.
+        Thread writer = daemon("outrigger-agent-end", () -> LOG.info("The process ends, and the sidecar closes with it"));
+        writer.start();
+        try {
+            writer.join(LAST_LINE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -119,7 +119,9 @@ class AgentJarIT {
             assertThat(host.awaitEnd()).isZero();
             assertThat(host.output().lines().filter(line -> !line.startsWith(Launcher.PREFIX)))
                     .containsExactly("the host runs", "log: OwnLogManager", "servers: []", "properties: []");
-            assertThat(host.output()).doesNotContain("GET /", "ERROR");
+            assertThat(host.output())
+                    .containsOnlyOnce("INFO The process ends, and the sidecar closes with it")
+                    .doesNotContain("GET /", "ERROR");
         }
     }
 
