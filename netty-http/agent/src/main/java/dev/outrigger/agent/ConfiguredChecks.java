@@ -141,8 +141,10 @@ final class ConfiguredChecks {
         if (result.status() == HealthStatus.HEALTHY) {
             return result;
         }
+        if (check.equals(exists)) {
+            return result.withAction(action.orElse(WHILE_MISSING));
+        }
         // The action of a comparison is for a bad value. A node that only starts must not ask for a new disk.
-        boolean nothingToCompare = !check.equals(exists) && isMissing(exists);
-        return result.withAction(nothingToCompare ? WHILE_MISSING : action.orElse(null));
+        return result.withAction(isMissing(exists) ? WHILE_MISSING : action.orElse(null));
     }
 }

@@ -169,7 +169,7 @@ class AgentSettingsTest {
 
         try (OpsSidecar sidecar = sidecar("port=0,config=" + file, Map.of()).start()) {
             await().untilAsserted(() -> assertThat(get(sidecar, "/readyz?verbose"))
-                    .contains("[+]quotes ok", "[+]wildcard ok", "[-]bare failed: no MBean matches"));
+                    .contains("[+]quotes ok", "[+]wildcard ok", "[-]bare failed: no MBean matches", "keys and quotes"));
             assertThat(get(sidecar, "/metrics")).contains("quoted_length{broker=\"0.0.0.0\",queue=\"orders\"} 12");
         } finally {
             mbeans.unregisterMBean(queue);
