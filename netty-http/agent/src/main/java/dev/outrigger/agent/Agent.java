@@ -79,7 +79,8 @@ final class Agent {
     private static void drain(OpsSidecar running) {
         running.drain();
         // The JVM waits for this hook, so the hook must not write to a standard error that may be blocked.
-        Thread writer = daemon("outrigger-agent-end", () -> LOG.info("The process ends, and the sidecar closes with it"));
+        Thread writer =
+                daemon("outrigger-agent-end", () -> LOG.info("The process ends, and the sidecar closes with it"));
         writer.start();
         try {
             writer.join(LAST_LINE_MILLIS);

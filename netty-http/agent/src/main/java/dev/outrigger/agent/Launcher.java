@@ -49,8 +49,7 @@ public final class Launcher {
         if (arguments.length == 0 || arguments[0].matches("-h|-{0,2}help")) {
             System.out.println(
                     "Run a program with the agent:  java -javaagent:outrigger-agent.jar=preset=PRESET,port=9180 ...");
-            System.out.println(
-                    "For a product without a preset: java -javaagent:outrigger-agent.jar=config=FILE ...");
+            System.out.println("For a product without a preset: java -javaagent:outrigger-agent.jar=config=FILE ...");
             System.out.println("Print the settings of a preset: java -jar outrigger-agent.jar PRESET");
             System.out.println("PRESET is " + Presets.EXPECTED + ".");
         } else if (arguments[0].equals("--version")) {
