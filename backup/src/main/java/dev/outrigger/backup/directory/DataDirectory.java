@@ -71,7 +71,8 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
 
     @Override
     public final List<RestoreObstacle> obstacles() throws IOException {
-        return Stream.concat(obstaclesOnDisk().stream(), unclosed.obstacles().stream()).toList();
+        return Stream.concat(obstaclesOnDisk().stream(), unclosed.obstacles().stream())
+                .toList();
     }
 
     @Override
@@ -91,7 +92,9 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
         List<String> warnings = new ArrayList<>();
         if (snapshot instanceof DirectorySnapshot taken) {
             whyNotRestorable(taken.table().name).ifPresent(warnings::add);
-            unclosed.obstacleOf(taken.table().name).map(RestoreObstacle::describe).ifPresent(warnings::add);
+            unclosed.obstacleOf(taken.table().name)
+                    .map(RestoreObstacle::describe)
+                    .ifPresent(warnings::add);
             long bytes = taken.files().stream().mapToLong(ShardFile::bytes).sum();
             long volume = new File(volume().toString()).getTotalSpace();
             if (volume > 0 && bytes > volume) {

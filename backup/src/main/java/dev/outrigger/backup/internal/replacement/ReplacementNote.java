@@ -28,12 +28,18 @@ import java.util.stream.Stream;
  * @param dismissRequest the method and path of the request that dismisses the notice
  */
 public record ReplacementNote(
-        Instant since, List<BackupEntry> backups, long moreWriters, int unreadable, Optional<WriterName> own, String dismissRequest) {
+        Instant since,
+        List<BackupEntry> backups,
+        long moreWriters,
+        int unreadable,
+        Optional<WriterName> own,
+        String dismissRequest) {
 
     private static final int MAX_BACKUPS = 5;
 
     /** Returns empty if nothing was found. */
-    static Optional<ReplacementNote> of(Instant since, WriterName own, List<OlderBackups> found, String dismissRequest) {
+    static Optional<ReplacementNote> of(
+            Instant since, WriterName own, List<OlderBackups> found, String dismissRequest) {
         // A writer that has made a backup since then is probably alive.
         Comparator<BackupEntry> likely = Comparator.comparing(
                         (BackupEntry backup) -> !writer(backup).equals(Optional.of(own)))
@@ -101,7 +107,9 @@ public record ReplacementNote(
                             ? ". Give it the signing key with which they were made."
                             : ". If it replaces the node that made them, give it that node's signing key."));
         }
-        own.ifPresent(any -> text.add("If no data is missing, or you have restored it by hand, dismiss this notice with " + dismissRequest + "."));
+        own.ifPresent(
+                any -> text.add("If no data is missing, or you have restored it by hand, dismiss this notice with "
+                        + dismissRequest + "."));
         return text.add("This node started with a new state directory at " + ReadableUnits.time(since)
                         + ", so the backups that it has made since then may be empty.")
                 .toString();
