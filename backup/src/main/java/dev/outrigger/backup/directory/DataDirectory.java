@@ -92,9 +92,6 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
         List<String> warnings = new ArrayList<>();
         if (snapshot instanceof DirectorySnapshot taken) {
             whyNotRestorable(taken.table().name).ifPresent(warnings::add);
-            unclosed.obstacleOf(taken.table().name)
-                    .map(RestoreObstacle::describe)
-                    .ifPresent(warnings::add);
             long bytes = taken.files().stream().mapToLong(ShardFile::bytes).sum();
             long volume = new File(volume().toString()).getTotalSpace();
             if (volume > 0 && bytes > volume) {

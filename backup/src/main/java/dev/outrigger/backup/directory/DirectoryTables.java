@@ -49,7 +49,7 @@ import java.util.concurrent.locks.Lock;
  *   <li>A restored table replaces the old one with two renames while the host has closed it. If the process ends in between, the next
  *       {@linkplain DirectoryTablesBuilder#open() start} puts the old table back, and the restore continues. If the host cannot open the
  *       restored table, the old one is put back too. On Linux, a restore fails and changes nothing if the close action leaves a file open
- *       for writing, unless that file is {@linkplain DirectoryTablesBuilder#excluded excluded} or an empty lock file.
+ *       for writing, unless that file is {@linkplain DirectoryTablesBuilder#excluded excluded}.
  *   <li>A directory with several tables also contains {@code .outrigger}, and a restored table the file
  *       {@code .outrigger-restore}. Names that begin with a dot are not tables. Neither are {@code lost+found} and the
  *       directories that hold the state or a backup root.
@@ -351,7 +351,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         }
         EmptyDirectories.create(staged);
         requireReplaceable(staged);
-        boolean replaces = settings.isOneTable || exists(table); // An engine can run before it has a file.
+        // An engine can run before it has a file, and after somebody has deleted its directory.
+        boolean replaces = settings.isOneTable || exists(table) || data.unclosed.hasAny(table);
         if (replaces) {
             settings.closer.run(table);
         }
@@ -404,9 +405,10 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         try {
             if (exchange(staged.restore(), table).isInPlace() && data.unclosed.hasAny(table)) {
                 settings.closer.run(table);
+                data.unclosed.requireNone(table);
             }
-        } catch (Exception e) {
-            LOG.warn("The host may still use the rejected files of table {}. Restart the node", table, e);
+        } catch (Exception | Error e) { // The old table must return in any case.
+            LOG.error("The host may still use the rejected files of table {}. Restart the node", table, e);
         }
     }
 

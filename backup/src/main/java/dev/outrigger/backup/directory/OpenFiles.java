@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,8 +47,8 @@ final class OpenFiles {
     private final Map<Object, Use> uses = new HashMap<>();
     private final Map<Object, List<Path>> descriptors = new HashMap<>();
 
-    /** The paths of those files, by descriptor. */
-    private final Map<Path, Path> paths = new HashMap<>();
+    /** The same descriptors by path. Sorted, so that each of many tables finds its own at once. */
+    private final NavigableMap<String, List<Path>> byPath = new TreeMap<>();
 
     private int descriptorCount;
 
@@ -142,15 +144,16 @@ final class OpenFiles {
 
     /**
      * Returns the files below a directory that are still open for writing by a descriptor that they had. Includes deleted
-     * files. Leaves out lock files, which are locked and empty.
+     * files.
      *
      * @param directory a real path, to which the results are relative
      */
     SortedSet<String> stillWritten(Path directory) throws IOException {
         SortedSet<String> files = new TreeSet<>();
-        for (Map.Entry<Path, Path> entry : paths.entrySet()) {
-            if (entry.getValue().startsWith(directory)) {
-                addIfWritten(entry.getKey(), directory, files);
+        String prefix = directory + "/";
+        for (List<Path> ofFile : byPath.subMap(prefix, prefix + Character.MAX_VALUE).values()) {
+            for (Path descriptor : ofFile) {
+                addIfWritten(descriptor, directory, files);
             }
         }
         return files;
@@ -160,7 +163,7 @@ final class OpenFiles {
         try {
             Path file = Files.readSymbolicLink(descriptor); // The number may belong to another file by now.
             Use use = file.startsWith(directory) ? useOf(descriptor) : Use.NONE;
-            if ((use.writes() || use.appends()) && !(use.locks() && Files.size(descriptor) == 0)) {
+            if (use.writes() || use.appends()) {
                 files.add(DELETED.matcher(directory.relativize(file).toString()).replaceFirst(""));
             }
         } catch (IOException e) {
@@ -177,7 +180,7 @@ final class OpenFiles {
                     Path path = Files.readSymbolicLink(descriptor);
                     Use use = path.startsWith(directory) ? useOf(descriptor) : Use.NONE;
                     if (!use.equals(Use.NONE)) {
-                        paths.put(descriptor, path);
+                        byPath.computeIfAbsent(path.toString(), first -> new ArrayList<>()).add(descriptor);
                         Object file = identityOf(descriptor);
                         uses.merge(file, use, Use::and);
                         descriptors

@@ -155,18 +155,22 @@ final class SnapshotGroup implements Closeable {
         }
         return table.closed(reason, () -> {
             table.guard.releaseWhileClosed(table, moment.open());
-            table.unclosed.recordAfterClosing(table.name, moment.open());
             return take(table, links, moment, true);
         });
     }
 
     private DirectorySnapshot take(LiveTable table, Links links, SnapshotMoment moment, boolean isClosed)
             throws Exception {
+        List<String> warnings = new ArrayList<>();
+        if (isClosed) { // Only a warning, since files as after a crash are better than no backup.
+            table.unclosed
+                    .examine(table.name, moment.open())
+                    .ifPresent(found -> warnings.add(found.describe() + ". This backup may lack the latest writes"));
+        }
         SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, isClosed);
         List<ShardFile> files = visitor.take();
         FileNames omitted = new FileNames();
         TableDescription description = EmptyDirectories.describe(visitor.emptyDirectories, omitted::add);
-        List<String> warnings = new ArrayList<>();
         if (!visitor.excludedNames.isEmpty()) {
             warnings.add("excluded from table " + table.name + ": " + visitor.excludedNames);
         }

@@ -20,8 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 final class UnclosedFiles {
 
     private static final String REMEDY = "Make the close action shut the engine down, or select the file with"
-            + " excluded() if it holds no data. Until then, backups may lack the latest writes, and you can only"
-            + " restore by hand";
+            + " excluded() if it holds no data. Until then, you can only restore by hand";
 
     private final DirectoryTablesBuilder settings;
     private final DataDirectory data;
@@ -35,23 +34,25 @@ final class UnclosedFiles {
     }
 
     /**
-     * Records what the close action has left open for a snapshot. The snapshot goes on, since a backup that is as good
-     * as the files after a crash is better than none.
+     * Returns and records what the close action, which has just returned, has left open.
+     *
+     * @param open the files that were open before or after that action
      */
-    void recordAfterClosing(TableName table, OpenFiles beforeClosing) throws IOException {
-        FileNames files = find(table, beforeClosing);
+    Optional<RestoreObstacle> examine(TableName table, OpenFiles open) throws IOException {
+        FileNames files = find(table, open);
         if (files.isEmpty()) {
             obstacles.remove(table);
-        } else {
-            String cause = "the host's close action leaves " + files + " open for writing";
-            obstacles.put(table, RestoreObstacle.of(table, cause, REMEDY));
+            return Optional.empty();
         }
+        RestoreObstacle obstacle =
+                RestoreObstacle.of(table, "the host's close action has left " + files + " open for writing", REMEDY);
+        obstacles.put(table, obstacle);
+        return Optional.of(obstacle);
     }
 
     /** Fails if the close action has left a file open. */
     void requireNone(TableName table) throws IOException {
-        recordAfterClosing(table, readDescriptors(table));
-        Optional<RestoreObstacle> obstacle = obstacleOf(table);
+        Optional<RestoreObstacle> obstacle = examine(table, readDescriptors(table));
         if (obstacle.isPresent()) {
             throw new TableException(obstacle.get().describe());
         }
@@ -62,16 +63,14 @@ final class UnclosedFiles {
         return !find(table, readDescriptors(table)).isEmpty();
     }
 
-    Optional<RestoreObstacle> obstacleOf(TableName table) {
-        return Optional.ofNullable(obstacles.get(table));
-    }
-
-    /** Returns the obstacles of the tables that still exist. */
+    /** Returns the recorded obstacles, and forgets those of dropped tables. */
     List<RestoreObstacle> obstacles() throws IOException {
         List<RestoreObstacle> found = new ArrayList<>();
         for (Map.Entry<TableName, RestoreObstacle> entry : obstacles.entrySet()) {
             if (data.exists(entry.getKey())) {
                 found.add(entry.getValue());
+            } else {
+                obstacles.remove(entry.getKey(), entry.getValue());
             }
         }
         return found;

@@ -66,7 +66,7 @@ class UnclosedTableTest {
         FileChannel engine = leaveOpen("orders/1.log", mode);
 
         assertThatThrownBy(this::restore)
-                .hasMessageStartingWith("table: 'orders' cannot be replaced, since the host's close action leaves"
+                .hasMessageStartingWith("table: 'orders' cannot be replaced, since the host's close action has left"
                         + " '1.log' open for writing. Make the close action shut the engine down");
 
         engine.write(ByteBuffer.wrap(" and new".getBytes(UTF_8)), 3);
@@ -75,22 +75,22 @@ class UnclosedTableTest {
     }
 
     @Test
-    void anEmptyFileAndADeletedOneCountToo() throws Exception {
+    void emptyFilesLockFilesAndDeletedFilesCountToo() throws Exception {
+        host.write("orders/write.lock", ""); // All that an idle Lucene index has open.
+        leaveOpen("orders/write.lock", WRITE).lock();
         host.write("orders/journal/2.log", "");
         leaveOpen("orders/journal/2.log", APPEND);
         leaveOpen("orders/1.log", WRITE);
         Files.delete(host.root.resolve("orders/1.log"));
 
-        assertThatThrownBy(this::restore).hasMessageContaining("leaves '1.log', 'journal/2.log' open");
+        assertThatThrownBy(this::restore).hasMessageContaining("left '1.log', 'journal/2.log', 'write.lock' open");
     }
 
     @Test
-    void readersLockFilesExcludedFilesMappingsAndOtherTablesDoNotCount() throws Exception {
-        host.write("orders/LOCK", "");
+    void readersExcludedFilesMappingsAndOtherTablesDoNotCount() throws Exception {
         host.write("orders/logs/engine.txt", "started");
         host.write("orders-2/1.log", "other");
         leaveOpen("orders/1.log", READ);
-        leaveOpen("orders/LOCK", WRITE).lock();
         leaveOpen("orders/logs/engine.txt", APPEND);
         leaveOpen("orders-2/1.log", WRITE);
         MappedByteBuffer mapped = host.openFile("orders/1.log", READ, WRITE).map(FileChannel.MapMode.READ_WRITE, 0, 3);
@@ -108,8 +108,8 @@ class UnclosedTableTest {
 
         try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
             assertThat(TestHost.read(snapshot)).containsEntry("1.log", "old");
-            assertThat(layout.warnings(snapshot)).singleElement().asString().contains("leaves '1.log' open");
-            assertThat(layout.obstacles()).map(RestoreObstacle::describe).isEqualTo(layout.warnings(snapshot));
+            assertThat(layout.warnings(snapshot)).singleElement().asString().contains("left '1.log' open", "may lack the latest writes");
+            assertThat(layout.obstacles()).map(RestoreObstacle::cause).singleElement().asString().contains("'1.log'");
         }
 
         closeFiles();
@@ -128,6 +128,19 @@ class UnclosedTableTest {
         FileTree.delete(host.root.resolve("orders"));
 
         assertThat(TableLayout.of(tables).obstacles()).isEmpty();
+        host.write("orders/2.log", "new");
+        assertThat(TableLayout.of(tables).obstacles()).isEmpty();
+    }
+
+    @Test
+    void anEngineWhoseDirectoryWasDeletedIsClosedAndRestored() throws Exception {
+        FileChannel engine = host.openFile("orders/1.log", APPEND);
+        FileTree.delete(host.root.resolve("orders"));
+
+        restore();
+
+        assertThat(engine.isOpen()).isFalse();
+        assertThat(host.contents(ORDERS)).isEqualTo(RESTORED);
     }
 
     @Test
