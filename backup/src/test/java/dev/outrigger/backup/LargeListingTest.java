@@ -124,7 +124,7 @@ class LargeListingTest {
                 case FOREIGN -> null;
                 case TOO_MANY ->
                     "unknown: this writer has too many backups or tables here for a list."
-                            + " POST /gc?dry_run=true tells what retention rule default deletes";
+                            + " A cleanup with dry_run=true tells what retention rule default deletes";
             };
         }
     }

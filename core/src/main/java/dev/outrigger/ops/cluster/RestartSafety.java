@@ -68,7 +68,7 @@ public record RestartSafety(
         return visitor.result(started);
     }
 
-    /** Returns a function that does the same, for a route and for metrics, but never on two threads at once. */
+    /** Returns a function that reads the restart safety from a provider, and never calls it on two threads at once. */
     public static Callable<RestartSafety> reader(ShardProvider provider, BooleanSupplier started) {
         Object lock = new Object();
         return () -> {

@@ -139,7 +139,7 @@ final class ListedRetention implements CatalogScan.Observer {
         Map<BackupId, String> texts = new HashMap<>(decide(own));
         if (rule.isPresent() && !isCollecting()) {
             String unknown = "unknown: this writer has too many backups or tables here for a list."
-                    + " POST /gc?dry_run=true tells what retention rule "
+                    + " A cleanup with dry_run=true tells what retention rule "
                     + rule.get().name() + " deletes";
             own.stream()
                     .map(found -> found.backup().entry())

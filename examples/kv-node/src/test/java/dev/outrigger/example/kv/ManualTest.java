@@ -93,6 +93,16 @@ class ManualTest {
                 .isEmpty();
     }
 
+    /** Released names, which keep these words, are set as code. The changelog names the old words on purpose. */
+    @ParameterizedTest
+    @ValueSource(strings = {"rehears", "proof", "gc\\b", "sweep", "whole backup", "replacement note\\b", "closer\\b"})
+    void noPageUsesAWordThatTheGlossaryReplaces(String word) {
+        Pattern replaced = Pattern.compile("(?i)\\b" + word);
+        assertThat(pages().filter(page -> page.startsWith(MANUAL) || page.equals(ROOT.resolve("README.md")))
+                        .filter(page -> replaced.matcher(words(page)).find()))
+                .isEmpty();
+    }
+
     private static boolean exists(Path page, String link) {
         String[] fileAndAnchor = link.split("#", 2);
         Path target = fileAndAnchor[0].isEmpty() ? page : page.resolveSibling(fileAndAnchor[0]);
@@ -122,6 +132,11 @@ class ManualTest {
 
     private static String prose(Path page) {
         return CODE_BLOCK.matcher(read(page)).replaceAll("");
+    }
+
+    /** Returns the text without code, comments and the targets of links. */
+    private static String words(Path page) {
+        return prose(page).replaceAll("(?m)^ {4}.*|`[^`\\n]*`|<!--.*?-->|\\]\\([^)]*\\)", "");
     }
 
     private static Stream<Path> guides() {
