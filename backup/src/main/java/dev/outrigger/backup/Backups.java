@@ -262,7 +262,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
                 .prefixedMetrics(
                         sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest::metric, scheduler.report()::metric))
-                .statusLine("note", ReplacementRoutes.statusLine(search::note, upkeepCheck::areTablesLost))
+                .statusLine("note", ReplacementRoutes.statusLine(search::note, upkeepCheck::areTablesLost, () -> names))
                 .statusLine(
                         "backup",
                         new LibraryRegistrar.Line(

@@ -138,7 +138,7 @@ class BackupInUseTest {
                                 409,
                                 "backup_id: 'good' is being restored since 2026-11-21T12:00:00Z by node node-1, job "
                                         + job
-                                        + " (expected: one that no restore uses; wait, or if that node is gone, send DELETE /backups/good/restores/{restore_id})"));
+                                        + " (expected: one that no restore uses; wait, or if that node is gone, append /restores/{restore_id} to the path of the backup and send DELETE)"));
         JsonObject restore = json(node.get("/backups" + AT_LOCATION))
                 .objects("backups")
                 .get(0)
@@ -241,7 +241,8 @@ class BackupInUseTest {
         assertThat(node.delete(route))
                 .isEqualTo(problem(
                         404,
-                        "restore: '" + id + "' (expected: one that uses the backup). GET /backups/good lists them"));
+                        "restore: '" + id
+                                + "' (expected: one that uses the backup). GET /api/v1/backups/good lists them"));
         assertThat(delete()).startsWith("202 ");
     }
 }

@@ -109,7 +109,8 @@ class CatalogRoutesTest {
     void aBackupIsReturnedWithItsLastVerification() {
         node.backUp("b1");
         assertThat(node.get("/backups/b2?location=" + TEST_LOCATION))
-                .isEqualTo(problem(404, "backup_id: 'b2' (expected: a backup that is there). GET /backups lists them"));
+                .isEqualTo(problem(
+                        404, "backup_id: 'b2' (expected: a backup that is there). The list of backups has their ids"));
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION))
                 .startsWith("200 {\"manifest\":{\"format_version\":1,")
                 .endsWith(

@@ -97,7 +97,7 @@ class DroppedTableTest {
     @Test
     void theListNamesTheRouteForATableThatWasDropped() {
         String reason = "stays: it has the last good copy of table orders. Newer backups do not have table orders."
-                + " If it was dropped on purpose: PUT /dropped-tables/orders";
+                + " If it was dropped on purpose: PUT /api/v1/dropped-tables/orders";
         assertThat(json(node.get("/backups/full" + AT_LOCATION)).string("retention"))
                 .isEqualTo(reason);
         assertThat(node.get("/backups" + AT_LOCATION)).contains(reason);

@@ -39,7 +39,7 @@ class ReplacementTest {
     private static final String AT_LOCATION = "?location=" + TEST_LOCATION;
     private static final String HELD =
             "stays: it is the last good backup from before its writer started with a new state directory,"
-                    + " and later backups may be empty. It stays until the tables of these older backups are restored from them and backed up again, or until DELETE /replacement";
+                    + " and later backups may be empty. It stays until the tables of these older backups are restored from them and backed up again, or until DELETE /api/v1/replacement";
 
     @TempDir
     Path directory;
@@ -145,6 +145,7 @@ class ReplacementTest {
 
         awaitNote("If node-1 has lost its tables, restore its backup real (");
         assertThat(note()).containsPattern("\\(made [0-9-]+ [0-9:]+ UTC, \\d+ tables?, [0-9.]+ k?B, at ");
+        assertThat(note()).contains("dismiss this notice with DELETE /api/v1/replacement.");
         JsonObject overview = json(node.get("/backups"));
         assertThat(overview.string("writer")).isEqualTo("node-1");
         assertThat(overview.objects("backups").get(1).string("retention")).isEqualTo(HELD);

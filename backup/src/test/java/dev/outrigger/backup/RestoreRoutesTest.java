@@ -228,7 +228,8 @@ class RestoreRoutesTest {
         node.tables.remove(ORDERS);
         node.tables.remove(USERS);
         assertThat(post(backupRequest("b2")))
-                .isEqualTo(problem(404, "backup_id: 'b2' (expected: a backup that is there). GET /backups lists them"));
+                .isEqualTo(problem(
+                        404, "backup_id: 'b2' (expected: a backup that is there). The list of backups has their ids"));
         assertThat(post(backupRequest("b1", "\"table_names\":[\"none\"]")))
                 .isEqualTo(problem(400, "table: 'none' (expected: one that is in the backup). Tables: orders, users"));
         assertThat(post("{\"backup_id\":\"b1\",\"location\":\"s3://other/x\"}")).startsWith("403 ");

@@ -256,7 +256,7 @@ class UpkeepCheckTest {
 
         assertThat(operator.listed("series").values()).doesNotHaveDuplicates();
         assertFailsAlsoAfterARestart(
-                "keeps all pieces", "DELETE /backups/b2?unfinished=true&location=" + TEST_LOCATION);
+                "keeps all pieces", "DELETE /api/v1/backups/b2?unfinished=true&location=" + TEST_LOCATION);
 
         operator.delete("b2", "&unfinished=true");
         assertThat(check()).isEmpty();
@@ -290,7 +290,7 @@ class UpkeepCheckTest {
         operator.advance(Duration.ofHours(2));
         operator.run("/gc");
 
-        assertFailsAlsoAfterARestart("node node-2 is writing it", "DELETE /backups/b1?unfinished=true");
+        assertFailsAlsoAfterARestart("node node-2 is writing it", "DELETE /api/v1/backups/b1?unfinished=true");
     }
 
     @Test
@@ -303,7 +303,7 @@ class UpkeepCheckTest {
         loseStateDirectory();
         operator.backUp("b3");
 
-        assertFailsAlsoAfterARestart("2 starts with a new state directory", "DELETE /replacement");
+        assertFailsAlsoAfterARestart("2 starts with a new state directory", "DELETE /api/v1/replacement");
 
         node.delete("/replacement");
         assertThat(check()).isEmpty();

@@ -76,6 +76,15 @@ public final class LibraryNames {
         return inEffect(NameKind.ROUTE, start + path).substring(start.length());
     }
 
+    /**
+     * Returns a request for a message, such as {@code DELETE /api/v1/replacement}.
+     *
+     * @param path below the prefix of the admin API, as the library declares it
+     */
+    public String adminRequest(String method, String path) {
+        return inEffect(NameKind.ROUTE, route(method, adminPrefix + path));
+    }
+
     /** Tells whether a route of the library keeps its path whatever the host has. */
     public boolean isFixed(String method, String path) {
         return FixedNames.has(NameKind.ROUTE, route(method, path))

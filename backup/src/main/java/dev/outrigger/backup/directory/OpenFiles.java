@@ -151,7 +151,8 @@ final class OpenFiles {
     SortedSet<String> stillWritten(Path directory) throws IOException {
         SortedSet<String> files = new TreeSet<>();
         String prefix = directory + "/";
-        for (List<Path> ofFile : byPath.subMap(prefix, prefix + Character.MAX_VALUE).values()) {
+        for (List<Path> ofFile :
+                byPath.subMap(prefix, prefix + Character.MAX_VALUE).values()) {
             for (Path descriptor : ofFile) {
                 addIfWritten(descriptor, directory, files);
             }
@@ -180,7 +181,8 @@ final class OpenFiles {
                     Path path = Files.readSymbolicLink(descriptor);
                     Use use = path.startsWith(directory) ? useOf(descriptor) : Use.NONE;
                     if (!use.equals(Use.NONE)) {
-                        byPath.computeIfAbsent(path.toString(), first -> new ArrayList<>()).add(descriptor);
+                        byPath.computeIfAbsent(path.toString(), first -> new ArrayList<>())
+                                .add(descriptor);
                         Object file = identityOf(descriptor);
                         uses.merge(file, use, Use::and);
                         descriptors

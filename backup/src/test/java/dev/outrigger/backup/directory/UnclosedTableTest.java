@@ -108,8 +108,15 @@ class UnclosedTableTest {
 
         try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
             assertThat(TestHost.read(snapshot)).containsEntry("1.log", "old");
-            assertThat(layout.warnings(snapshot)).singleElement().asString().contains("left '1.log' open", "may lack the latest writes");
-            assertThat(layout.obstacles()).map(RestoreObstacle::cause).singleElement().asString().contains("'1.log'");
+            assertThat(layout.warnings(snapshot))
+                    .singleElement()
+                    .asString()
+                    .contains("left '1.log' open", "may lack the latest writes");
+            assertThat(layout.obstacles())
+                    .map(RestoreObstacle::cause)
+                    .singleElement()
+                    .asString()
+                    .contains("'1.log'");
         }
 
         closeFiles();

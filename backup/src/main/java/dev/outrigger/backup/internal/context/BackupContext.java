@@ -51,9 +51,14 @@ public record BackupContext(
         }
     }
 
-    /** Returns the request that dismisses the note of a replacement, for messages. Its path is below the prefix of the admin API. */
+    /** Returns a request for a message, with the prefix of the admin API before its path. */
+    public String request(String method, String path) {
+        return names.get().adminRequest(method, path);
+    }
+
+    /** Returns the request that dismisses the replacement notice, for messages. */
     public String dismissRequest() {
-        return "DELETE " + names.get().adminPath("DELETE", "/replacement");
+        return request("DELETE", "/replacement");
     }
 
     /** Returns 32 random hexadecimal digits. */

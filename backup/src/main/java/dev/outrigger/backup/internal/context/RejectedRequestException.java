@@ -44,7 +44,8 @@ public final class RejectedRequestException extends Exception {
     public static RejectedRequestException noBackup(BackupId id) {
         return new RejectedRequestException(
                 Reason.NOT_FOUND,
-                "backup_id: '" + id.clientId() + "' (expected: a backup that is there). GET /backups lists them");
+                "backup_id: '" + id.clientId()
+                        + "' (expected: a backup that is there). The list of backups has their ids");
     }
 
     /** Returns the rejection of a request that needs a document which cannot be read. */

@@ -118,14 +118,15 @@ public final class MarkerCleanup {
             Duration age = Duration.between(begun, now);
             if (age.compareTo(LONG) > 0) {
                 LOG.warn(
-                        "Backup {} cannot be deleted: restore {} of node {} has used it since {}. If that node is gone, send DELETE"
-                                + " /backups/{}/restores/{}",
+                        "Backup {} cannot be deleted: restore {} of node {} has used it since {}. If that node is gone, send {}",
                         restore.name().id().clientId(),
                         restore.name().key(),
                         restore.node(),
                         begun,
-                        restore.name().id().clientId(),
-                        restore.name().key());
+                        context.request(
+                                "DELETE",
+                                "/backups/" + restore.name().id().clientId() + "/restores/"
+                                        + restore.name().key()));
             }
             longest = age.compareTo(longest) > 0 ? age : longest;
         }

@@ -8,6 +8,7 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import java.util.List;
@@ -62,10 +63,11 @@ public final class ReplacementRoutes {
      * @param tablesLost tells whether the host has none of the tables of its backups, which needs no new state directory
      */
     public static LibraryRegistrar.Line statusLine(
-            Supplier<Optional<ReplacementNote>> note, BooleanSupplier tablesLost) {
-        String remedy = "Restore a backup, or send PUT /dropped-tables/TABLE for each table that is gone on purpose.";
+            Supplier<Optional<ReplacementNote>> note, BooleanSupplier tablesLost, Supplier<LibraryNames> names) {
+        Supplier<String> remedy = () -> "Restore a backup, or send "
+                + names.get().adminRequest("PUT", "/dropped-tables/TABLE") + " for each table that is gone on purpose.";
         return new LibraryRegistrar.Line(
-                () -> note.get().map(ReplacementNote::message).orElse(tablesLost.getAsBoolean() ? remedy : ""),
+                () -> note.get().map(ReplacementNote::message).orElse(tablesLost.getAsBoolean() ? remedy.get() : ""),
                 () -> note.get()
                         .flatMap(ReplacementNote::headline)
                         .or(() -> Optional.of("This node has none of the tables of its backups")

@@ -114,8 +114,8 @@ public final class MaintenanceService {
                     .findFirst()
                     .orElseThrow(() -> new RejectedRequestException(
                             Reason.NOT_FOUND,
-                            "restore: '" + restore + "' (expected: one that uses the backup). GET /backups/"
-                                    + id.clientId() + " lists them"));
+                            "restore: '" + restore + "' (expected: one that uses the backup). "
+                                    + services.backup().request("GET", "/backups/" + id.clientId()) + " lists them"));
             if (found.jobId()
                     .filter(job -> writerState(job) == WriterState.RUNNING)
                     .isPresent()) {

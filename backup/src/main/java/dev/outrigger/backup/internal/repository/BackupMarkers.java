@@ -99,8 +99,7 @@ public final class BackupMarkers {
                     id,
                     "is being restored",
                     decision,
-                    "that no restore uses; wait, or if that node is gone, send DELETE /backups/" + id.clientId()
-                            + "/restores/{restore_id}");
+                    "that no restore uses; wait, or if that node is gone, append /restores/{restore_id} to the path of the backup and send DELETE");
         }
     }
 

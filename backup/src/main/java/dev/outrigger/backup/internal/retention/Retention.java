@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.naming.LibraryNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,11 +45,11 @@ public final class Retention {
      *
      * @param rule that is applied; empty for none
      * @param backups all backups of one writer, in any order
-     * @param dismissRequest the request that releases a hold, which a reason names
+     * @param names gives the requests that a reason names
      * @return the decisions, for the newest backup first
      */
     public static Map<BackupId, RetentionDecision> decide(
-            Optional<RetentionRule> rule, List<WriterBackup> backups, String dismissRequest) {
+            Optional<RetentionRule> rule, List<WriterBackup> backups, LibraryNames names) {
         List<WriterBackup> newestFirst =
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
         Map<BackupId, String> lastCopies = copies(newestFirst);
@@ -60,7 +61,7 @@ public final class Retention {
         long newerGood = 0;
         for (WriterBackup backup : newestFirst) {
             Optional<String> lastCopy = Optional.ofNullable(lastCopies.get(backup.id()))
-                    .map(reason -> reason + ifDropped(backup, newerTables));
+                    .map(reason -> reason + ifDropped(backup, newerTables, names));
             newerTables.addAll(backup.tables());
             Optional<RetentionRule> own = rule.filter(known -> backup.rule().equals(Optional.of(known.name())));
             if (own.isEmpty()) {
@@ -72,7 +73,7 @@ public final class Retention {
                     held.containsKey(backup.id())
                             ? new Keep(held.get(backup.id())
                                     + ". It stays until the tables of these older backups are restored from them and backed up again, or until "
-                                    + dismissRequest)
+                                    + names.adminRequest("DELETE", "/replacement"))
                             : decide(own.get(), newerGood, Optional.ofNullable(periods.get(backup.id())), lastCopy));
             newerGood += backup.isDamaged() ? 0 : 1;
         }
@@ -81,8 +82,8 @@ public final class Retention {
 
     /** Returns the decisions as texts for people. */
     public static Map<BackupId, String> describe(
-            Optional<RetentionRule> rule, List<WriterBackup> backups, String dismissRequest) {
-        return decide(rule, backups, dismissRequest).entrySet().stream()
+            Optional<RetentionRule> rule, List<WriterBackup> backups, LibraryNames names) {
+        return decide(rule, backups, names).entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().description()));
     }
@@ -106,12 +107,12 @@ public final class Retention {
     }
 
     /** Tells what to do if a table is missing on purpose. */
-    private static String ifDropped(WriterBackup backup, Set<TableName> newerTables) {
+    private static String ifDropped(WriterBackup backup, Set<TableName> newerTables, LibraryNames names) {
         return backup.tables().stream()
                 .filter(table -> !newerTables.contains(table))
                 .findFirst()
-                .map(table -> ". Newer backups do not have table " + table
-                        + ". If it was dropped on purpose: PUT /dropped-tables/" + table.encoded())
+                .map(table -> ". Newer backups do not have table " + table + ". If it was dropped on purpose: "
+                        + names.adminRequest("PUT", "/dropped-tables/" + table.encoded()))
                 .orElse("");
     }
 

@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.task.Backoff;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
@@ -64,8 +65,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
         return all;
     }
 
-    Optional<Stoppage> stoppage(Collection<Task> newestFirst, Instant now) {
-        return repeatedFailure(newestFirst, now)
+    Optional<Stoppage> stoppage(Collection<Task> newestFirst, Instant now, LibraryNames names) {
+        return repeatedFailure(newestFirst, now, names)
                 .or(() -> unfinished(newestFirst)
                         .filter(RecurringJob::hasWaitedLong)
                         .findFirst()
@@ -89,7 +90,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
                         .isPresent();
     }
 
-    private Optional<Stoppage> repeatedFailure(Collection<Task> newestFirst, Instant now) {
+    private Optional<Stoppage> repeatedFailure(Collection<Task> newestFirst, Instant now, LibraryNames names) {
         List<Task> failed = failedInARow(newestFirst);
         if (failed.isEmpty() || isRunElsewhere(failed.get(0), newestFirst, now)) {
             return Optional.empty();
@@ -105,8 +106,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
                 name + " at " + location + " has failed each time on this node since "
                         + since.truncatedTo(ChronoUnit.SECONDS) + ": "
                         + newest.lastError().orElse("the log has the reason"),
-                "Repair the cause. Then send POST /jobs/" + newest.id()
-                        + "/retry, or wait for the next scheduled job"));
+                "Repair the cause. Then send " + names.adminRequest("POST", "/jobs/" + newest.id() + "/retry")
+                        + ", or wait for the next scheduled job"));
     }
 
     /** Returns the jobs whose records must stay: a weekly job would leave the history between two runs. */

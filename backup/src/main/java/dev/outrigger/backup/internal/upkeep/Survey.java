@@ -107,8 +107,9 @@ final class Survey {
                     : "good copies of all its tables";
             found.add(new Stoppage(
                     "backup " + id + " at " + location + " is damaged, and no newer backup has " + what,
-                    "Back up all tables to that location, and send PUT /dropped-tables/TABLE for each one that is gone on purpose. GET /backups/"
-                            + id + "?" + Repositories.asQuery(location)
+                    "Back up all tables to that location, and send " + context.request("PUT", "/dropped-tables/TABLE")
+                            + " for each one that is gone on purpose. " + context.request("GET", "/backups/" + id) + "?"
+                            + Repositories.asQuery(location)
                             + " names the damaged files; if you have repaired them, verify that backup again"));
         });
     }

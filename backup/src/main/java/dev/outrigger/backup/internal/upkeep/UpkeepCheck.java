@@ -101,7 +101,7 @@ public final class UpkeepCheck implements HealthCheck {
         List<Stoppage> found = new ArrayList<>(
                 hanging.find(recurring, jobs, services.nanoTime().getAsLong()));
         for (RecurringJob job : recurring) {
-            job.stoppage(jobs, now).ifPresent(found::add);
+            job.stoppage(jobs, now, services.backup().names().get()).ifPresent(found::add);
             if (started.getAsBoolean() && job.needsCollection(jobs, now)) {
                 try {
                     maintenance.submitGcOnce(job.location());

@@ -31,6 +31,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.naming.LibraryNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -336,7 +337,7 @@ class BackupCatalogTest {
         } while (cursor.isPresent());
         WriterBackups stored = new WriterBackups(location.context(), repository, new WriterName(TestLocation.NODE));
         assertThat(listed)
-                .isEqualTo(Retention.describe(rule, stored.read(), "DELETE /replacement"))
+                .isEqualTo(Retention.describe(rule, stored.read(), LibraryNames.unchanged()))
                 .containsEntry(new BackupId("b2"), "stays: it has the last good copy of table users")
                 .containsEntry(new BackupId("b3"), "retention rule default may delete it");
     }

@@ -90,7 +90,7 @@ class RestoreDeletionRaceTest {
                         new BackupDeletion(location.context(), location.repository(location.store)).begin(ID, true))
                 .hasMessage(
                         "backup_id: 'b1' is being restored since 2026-01-01T00:00:00Z by node node-2, job job-7"
-                                + " (expected: one that no restore uses; wait, or if that node is gone, send DELETE /backups/b1/restores/{restore_id})");
+                                + " (expected: one that no restore uses; wait, or if that node is gone, append /restores/{restore_id} to the path of the backup and send DELETE)");
         assertThat(location.names()).isEqualTo(before);
         new BackupMarkers(location.store).remove(RESTORE);
         assertThat(delete(location.store)).isTrue();

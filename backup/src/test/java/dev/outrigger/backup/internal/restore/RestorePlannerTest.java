@@ -165,12 +165,12 @@ class RestorePlannerTest {
         assertRefused(
                 absent,
                 Reason.NOT_FOUND,
-                "backup_id: 'b2' (expected: a backup that is there). GET /backups lists them");
+                "backup_id: 'b2' (expected: a backup that is there). The list of backups has their ids");
         edit("\"status\":\"completed\",\"storage\"", "\"status\":\"deleting\",\"storage\"");
         assertRefused(
                 overwrite(),
                 Reason.NOT_FOUND,
-                "backup_id: 'b1' (expected: a backup that is there). GET /backups lists them");
+                "backup_id: 'b1' (expected: a backup that is there). The list of backups has their ids");
     }
 
     @Test

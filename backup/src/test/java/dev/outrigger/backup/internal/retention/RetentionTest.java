@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.naming.LibraryNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ class RetentionTest {
     }
 
     private static Set<BackupId> deletable(RetentionRule rule, List<WriterBackup> backups) {
-        return Retention.decide(Optional.of(rule), backups, "DELETE /replacement").entrySet().stream()
+        return Retention.decide(Optional.of(rule), backups, LibraryNames.unchanged()).entrySet().stream()
                 .filter(decision -> decision.getValue() instanceof Delete)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
@@ -140,14 +141,14 @@ class RetentionTest {
 
     @Test
     void withoutARuleNothingIsDeleted() {
-        assertThat(Retention.decide(Optional.empty(), parse("a a a a a"), "DELETE /replacement")
+        assertThat(Retention.decide(Optional.empty(), parse("a a a a a"), LibraryNames.unchanged())
                         .values())
                 .allMatch(decision -> decision instanceof Keep);
     }
 
     @Test
     void theReasonIsGiven() {
-        assertThat(Retention.decide(Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"), "DELETE /replacement")
+        assertThat(Retention.decide(Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"), LibraryNames.unchanged())
                         .values())
                 .containsExactly(
                         new Keep("newer good backups of retention rule default: 0 (expected: >= 1)"),

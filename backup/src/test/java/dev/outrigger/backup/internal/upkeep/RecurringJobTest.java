@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskLease;
@@ -57,23 +58,27 @@ class RecurringJobTest {
                 Optional.of(day(day)).filter(any -> state.isFinal()));
     }
 
+    private static Optional<Stoppage> stoppage(List<Task> newestFirst, Instant now) {
+        return DAILY.stoppage(newestFirst, now, LibraryNames.unchanged());
+    }
+
     private static Task failed(int day) {
         return job(day, SCHEDULED, TaskState.FAILED);
     }
 
     @Test
     void aMemberForgetsItsFailuresWhenOthersHaveHadTheRunsForTwoIntervals() {
-        assertThat(DAILY.stoppage(List.of(failed(2), failed(1)), day(4))).isPresent();
-        assertThat(DAILY.stoppage(List.of(failed(2), failed(1)), day(5))).isEmpty();
-        assertThat(DAILY.stoppage(List.of(job(3, SCHEDULED, TaskState.PENDING), failed(2), failed(1)), day(5)))
+        assertThat(stoppage(List.of(failed(2), failed(1)), day(4))).isPresent();
+        assertThat(stoppage(List.of(failed(2), failed(1)), day(5))).isEmpty();
+        assertThat(stoppage(List.of(job(3, SCHEDULED, TaskState.PENDING), failed(2), failed(1)), day(5)))
                 .isPresent();
     }
 
     @Test
     void aRequestedRehearsalCountsOnlyIfItSucceeds() {
-        assertThat(DAILY.stoppage(List.of(job(2, REQUESTED, TaskState.FAILED), failed(1)), day(2)))
+        assertThat(stoppage(List.of(job(2, REQUESTED, TaskState.FAILED), failed(1)), day(2)))
                 .isEmpty();
-        assertThat(DAILY.stoppage(List.of(job(3, REQUESTED, TaskState.COMPLETED), failed(2), failed(1)), day(3)))
+        assertThat(stoppage(List.of(job(3, REQUESTED, TaskState.COMPLETED), failed(2), failed(1)), day(3)))
                 .isEmpty();
     }
 
@@ -97,9 +102,8 @@ class RecurringJobTest {
         Set<TaskId> ids = DAILY.jobsToKeep(all).collect(Collectors.toSet());
 
         assertThat(ids).hasSize(3);
-        assertThat(DAILY.stoppage(
-                        all.stream().filter(job -> ids.contains(job.id())).toList(), day(6)))
+        assertThat(stoppage(all.stream().filter(job -> ids.contains(job.id())).toList(), day(6)))
                 .isPresent()
-                .isEqualTo(DAILY.stoppage(all, day(6)));
+                .isEqualTo(stoppage(all, day(6)));
     }
 }
