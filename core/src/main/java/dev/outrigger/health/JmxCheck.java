@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.text.ObjectNames;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 import javax.management.AttributeNotFoundException;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
+import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
@@ -35,6 +38,8 @@ import javax.management.ObjectName;
  * NaN and infinity. A check has one comparison: a second one throws an {@link IllegalStateException}.
  */
 public final class JmxCheck implements HealthCheck {
+
+    private static final int MAX_LISTED_ATTRIBUTES = 30;
 
     private final Supplier<MBeanServer> mbeanServer;
     private final List<ObjectName> patterns;
@@ -144,13 +149,33 @@ public final class JmxCheck implements HealthCheck {
             }
         }
         if (skipped == beans.size()) {
-            return HealthResult.unhealthy(
-                    "no MBean that matches " + patternsAsText() + " has the attribute " + attribute);
+            return HealthResult.unhealthy("no MBean that matches " + patternsAsText() + " has the attribute "
+                    + attribute + listAttributes(server, beans.iterator().next(), attribute));
         } else if (faults.isEmpty()) {
             return HealthResult.healthy();
         }
         return HealthResult.unhealthy(
                 faults.get(0) + (faults.size() == 1 ? "" : "; " + faults.size() + " MBeans fail in all"));
+    }
+
+    /** Helps a user without a JMX console. The names that resemble the missing one come first. */
+    private static String listAttributes(MBeanServer server, ObjectName bean, String missing) {
+        String part = missing.toLowerCase(Locale.ROOT);
+        try {
+            List<String> names = Stream.of(server.getMBeanInfo(bean).getAttributes())
+                    .map(MBeanAttributeInfo::getName)
+                    .sorted(Comparator.comparing((String name) ->
+                                    !name.toLowerCase(Locale.ROOT).contains(part))
+                            .thenComparing(Comparator.naturalOrder()))
+                    .toList();
+            int listed = Math.min(names.size(), MAX_LISTED_ATTRIBUTES);
+            return names.isEmpty()
+                    ? ""
+                    : "; the first MBean has " + String.join(", ", names.subList(0, listed))
+                            + (listed < names.size() ? " and " + (names.size() - listed) + " more" : "");
+        } catch (JMException | RuntimeException e) {
+            return ""; // The MBean is gone, or cannot describe itself.
+        }
     }
 
     private String patternsAsText() {

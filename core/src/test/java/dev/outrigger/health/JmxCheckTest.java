@@ -141,6 +141,17 @@ class JmxCheckTest {
     }
 
     @Test
+    void aMisspelledAttributeListsTheRealOnesWithTheSimilarOnesFirst() {
+        assertThat(JmxCheck.of("java.lang:type=ClassLoading")
+                        .is("verbose", false)
+                        .check()
+                        .message())
+                .hasValue(
+                        "no MBean that matches java.lang:type=ClassLoading has the attribute verbose; the first MBean has"
+                                + " Verbose, LoadedClassCount, ObjectName, TotalLoadedClassCount, UnloadedClassCount");
+    }
+
+    @Test
     void aGetterThatThrowsFailsTheCheckAndIsNamed() throws JMException {
         register("db:type=State", () -> {
             throw new IllegalStateException("closed");
