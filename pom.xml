@@ -791,10 +791,6 @@
                                 <onlyModified>true</onlyModified>
                                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                                <!-- Only package-private classes of 0.3.0 implement these internal interfaces, which are gone. -->
-                                <ignoreMissingClassesByRegularExpressions>
-                                    <pattern>dev\.outrigger\.metrics\.internal\.(LibraryFamily|DataPointCursor|PartedCursor|RegistryCalls.Registry)</pattern>
-                                </ignoreMissingClassesByRegularExpressions>
                                 <skipHtmlReport>true</skipHtmlReport>
                                 <skipMarkdownReport>true</skipMarkdownReport>
                                 <skipXmlReport>true</skipXmlReport>

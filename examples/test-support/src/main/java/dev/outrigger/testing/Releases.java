@@ -19,7 +19,7 @@ public final class Releases {
 
     private Releases() {}
 
-    /** Returns the names of all releases but the earlier ones. There may be none yet. */
+    /** Returns the names of all releases but the earlier ones. */
     public static List<String> after(Set<String> earlier) throws IOException {
         try (Stream<Path> releases = Files.list(DIRECTORY)) {
             return releases.filter(Files::isDirectory)
