@@ -41,7 +41,8 @@ final class PrometheusTest {
             awaitValue(prometheus, "kv_requests_total{operation=\"set\"}", 1);
             awaitValue(prometheus, "kv_request_duration_ms_bucket{operation=\"set\",le=\"+Inf\"}", 1);
             awaitValue(prometheus, "sum(outrigger_shards{status=\"healthy\"})", 16);
-            awaitValue(prometheus, "sum(outrigger_scrape_errors_total)", 0);
+            // A cold node may leave out metrics to meet the short timeout. A later scrape must be complete.
+            awaitValue(prometheus, "sum(idelta(outrigger_scrape_errors_total[1m]))", 0);
             await().until(() -> query("outrigger_http_requests_total{route=\"/metrics\",method=\"GET\",code=\"200\"}")
                             .orElse(0)
                     > 1);
