@@ -66,7 +66,7 @@ final class UnclosedFiles {
     /** Returns the recorded obstacles, and forgets those of dropped tables. */
     List<RestoreObstacle> obstacles() throws IOException {
         List<RestoreObstacle> found = new ArrayList<>();
-        for (Map.Entry<TableName, RestoreObstacle> entry : obstacles.entrySet()) {
+        for (Map.Entry<TableName, RestoreObstacle> entry : List.copyOf(obstacles.entrySet())) {
             if (data.exists(entry.getKey())) {
                 found.add(entry.getValue());
             } else {
