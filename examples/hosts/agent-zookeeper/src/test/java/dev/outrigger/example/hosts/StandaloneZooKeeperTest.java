@@ -45,14 +45,18 @@ final class StandaloneZooKeeperTest {
         node.awaitReady();
         setup.write();
         node.awaitHealthy();
-        assertThat(Http.get(setup.adminPort(), "/commands/srvr").body()).contains("standalone");
+        assertServesStandalone();
 
         try (ZooKeeper client = setup.connect()) {
             client.exists("/", false);
             assertThat(node.scrape()).doesNotContain("Connections\"", "data_dir_size");
         }
         AgentCheck.prometheusFinds(processes, node, "org_apache_ZooKeeperService_packets_received > 0");
-        AgentCheck.endsAsWithoutTheAgent(processes, node, server, setup::write);
+        AgentCheck.endsAsWithoutTheAgent(processes, node, server, () -> {
+            // ZooKeeper accepts connections before it has loaded its data. It neither serves nor closes those.
+            assertServesStandalone();
+            return setup.write();
+        });
     }
 
     @Test
@@ -64,5 +68,9 @@ final class StandaloneZooKeeperTest {
                 "org.apache.ZooKeeperService:*",
                 "org_apache_ZooKeeperService_");
         setup.write();
+    }
+
+    private void assertServesStandalone() {
+        assertThat(Http.get(setup.adminPort(), "/commands/srvr").body()).contains("standalone");
     }
 }
