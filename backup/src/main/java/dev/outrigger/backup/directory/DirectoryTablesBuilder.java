@@ -120,6 +120,9 @@ public final class DirectoryTablesBuilder {
      * snapshot never opens them, and does not close the table because of them. A restore removes them with the table
      * that it replaces, and names them in its warnings. It does so even if they are still open for writing.
      *
+     * <p>If the engine's lock file stays open after the close action, the engine is still running. Fix that action
+     * instead of excluding the file, or writes after a restore are lost.
+     *
      * <p>Default: nothing is left out.
      *
      * @param isExcluded receives the path of a file or directory within its table, with {@code /} as the separator

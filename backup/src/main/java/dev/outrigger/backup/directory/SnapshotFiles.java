@@ -95,7 +95,7 @@ final class SnapshotFiles extends TableVisitor {
             throw new TableInUseException(
                     name,
                     "is still locked after its table was closed, and to read it would drop the lock"
-                            + " (expected: a close action that shuts the engine down, or excluded for a lock file)");
+                            + " (expected: a close action that shuts the engine down, or excluded for a file that the engine does not use)");
         }
         boolean isOverwritten = isInPlace || (!isDeclared && (use.writes() || use.maps()));
         LiveFile file = LiveFile.of(name, attributes, !isOverwritten && (isDeclared || use.appends()));
