@@ -97,11 +97,12 @@ class DroppedTableTest {
     @Test
     void theListNamesTheRouteForATableThatWasDropped() {
         String reason = "stays: it has the last good copy of table orders. Newer backups do not have table orders."
-                + " If it was dropped on purpose: PUT /api/v1/dropped-tables/orders";
+                + " If it was dropped on purpose: PUT /api/v1/dropped-tables/orders" + AT_LOCATION;
         assertThat(json(node.get("/backups/full" + AT_LOCATION)).string("retention"))
                 .isEqualTo(reason);
         assertThat(node.get("/backups" + AT_LOCATION)).contains(reason);
-        declare("orders", "");
+        String advised = reason.substring(reason.indexOf("/dropped-tables"));
+        assertThat(responseText(node.send(Method.PUT, advised, ""))).isEqualTo(DECLARED);
         assertThat(json(node.get("/backups/full" + AT_LOCATION)).string("retention"))
                 .isEqualTo("retention rule default may delete it");
         assertThat(node.get("/backups" + AT_LOCATION)).contains("retention rule default may delete it");

@@ -179,7 +179,7 @@ public final class BackupExpiration {
     /** Returns the oldest first, so that an interruption leaves no gap. */
     private List<BackupId> expired(Optional<RetentionRule> rule, List<WriterBackup> backups) throws IOException {
         Map<BackupId, RetentionDecision> decisions =
-                Retention.decide(rule, backups, context.names().get());
+                Retention.decide(rule, backups, context.names().get(), repository.location());
         List<BackupId> expired = new ArrayList<>();
         for (Map.Entry<BackupId, RetentionDecision> decision : decisions.entrySet()) {
             BackupId newest = decisions.keySet().iterator().next();

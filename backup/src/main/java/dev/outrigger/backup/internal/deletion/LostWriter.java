@@ -27,9 +27,10 @@ public record LostWriter(String evidence, String remedy) {
     public static Optional<LostWriter> find(
             BackupContext context, BackupRepository repository, Function<String, WriterState> jobs, StoredLock lock)
             throws IOException {
-        String abort =
-                "send " + context.request("DELETE", "/backups/" + lock.id().clientId()) + "?unfinished=true&"
-                        + Repositories.asQuery(repository.location());
+        String abort = "send "
+                + Repositories.withLocation(
+                        context.request("DELETE", "/backups/" + lock.id().clientId()) + "?unfinished=true",
+                        repository.location());
         Optional<LockRecord> owner = lock.lock();
         if (owner.isPresent() && owner.get().nodeId().equals(context.nodeId())) {
             String job = owner.get().jobId();

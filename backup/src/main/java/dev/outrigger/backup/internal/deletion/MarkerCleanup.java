@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.names.MarkerName.Kind;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -117,16 +118,15 @@ public final class MarkerCleanup {
             Instant begun = repository.modifiedAt(restore.name()).orElse(now);
             Duration age = Duration.between(begun, now);
             if (age.compareTo(LONG) > 0) {
+                String path = "/backups/" + restore.name().id().clientId() + "/restores/"
+                        + restore.name().key();
                 LOG.warn(
                         "Backup {} cannot be deleted: restore {} of node {} has used it since {}. If that node is gone, send {}",
                         restore.name().id().clientId(),
                         restore.name().key(),
                         restore.node(),
                         begun,
-                        context.request(
-                                "DELETE",
-                                "/backups/" + restore.name().id().clientId() + "/restores/"
-                                        + restore.name().key()));
+                        Repositories.withLocation(context.request("DELETE", path), repository.location()));
             }
             longest = age.compareTo(longest) > 0 ? age : longest;
         }

@@ -64,8 +64,9 @@ public final class ReplacementRoutes {
      */
     public static LibraryRegistrar.Line statusLine(
             Supplier<Optional<ReplacementNote>> note, BooleanSupplier tablesLost, Supplier<LibraryNames> names) {
-        Supplier<String> remedy = () -> "Restore a backup, or send "
-                + names.get().adminRequest("PUT", "/dropped-tables/TABLE") + " for each table that is gone on purpose.";
+        Supplier<String> remedy =
+                () -> "Restore a backup, or send " + names.get().adminRequest("PUT", "/dropped-tables/TABLE")
+                        + "?location=LOCATION for each table that is gone on purpose.";
         return new LibraryRegistrar.Line(
                 () -> note.get().map(ReplacementNote::message).orElse(tablesLost.getAsBoolean() ? remedy.get() : ""),
                 () -> note.get()

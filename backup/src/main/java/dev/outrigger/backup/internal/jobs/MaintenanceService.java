@@ -21,6 +21,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.restore.RehearsalSpace;
@@ -115,7 +116,9 @@ public final class MaintenanceService {
                     .orElseThrow(() -> new RejectedRequestException(
                             Reason.NOT_FOUND,
                             "restore: '" + restore + "' (expected: one that uses the backup). "
-                                    + services.backup().request("GET", "/backups/" + id.clientId()) + " lists them"));
+                                    + Repositories.withLocation(
+                                            services.backup().request("GET", "/backups/" + id.clientId()), location)
+                                    + " lists them"));
             if (found.jobId()
                     .filter(job -> writerState(job) == WriterState.RUNNING)
                     .isPresent()) {

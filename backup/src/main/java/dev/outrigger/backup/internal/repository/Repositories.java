@@ -77,9 +77,9 @@ public final class Repositories implements BackupRepository.Opener {
                 : "the store of backups or the disk of this node has failed; the log has the reason";
     }
 
-    /** Returns a location as the parameter of a query, for messages. */
-    public static String asQuery(Location location) {
-        return "location="
+    /** Adds a location to the query of a request that a message advises, so that the request works as printed. */
+    public static String withLocation(String request, Location location) {
+        return request + (request.contains("?") ? "&" : "?") + "location="
                 + location.toString().replace("%", "%25").replace("+", "%2B").replace("&", "%26");
     }
 

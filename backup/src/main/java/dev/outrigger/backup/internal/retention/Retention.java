@@ -3,9 +3,11 @@ package dev.outrigger.backup.internal.retention;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.HoldName;
 import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.naming.LibraryNames;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,10 +48,11 @@ public final class Retention {
      * @param rule that is applied; empty for none
      * @param backups all backups of one writer, in any order
      * @param names gives the requests that a reason names
+     * @param location where the backups are, for those requests
      * @return the decisions, for the newest backup first
      */
     public static Map<BackupId, RetentionDecision> decide(
-            Optional<RetentionRule> rule, List<WriterBackup> backups, LibraryNames names) {
+            Optional<RetentionRule> rule, List<WriterBackup> backups, LibraryNames names, Location location) {
         List<WriterBackup> newestFirst =
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
         Map<BackupId, String> lastCopies = copies(newestFirst);
@@ -61,7 +64,7 @@ public final class Retention {
         long newerGood = 0;
         for (WriterBackup backup : newestFirst) {
             Optional<String> lastCopy = Optional.ofNullable(lastCopies.get(backup.id()))
-                    .map(reason -> reason + ifDropped(backup, newerTables, names));
+                    .map(reason -> reason + ifDropped(backup, newerTables, names, location));
             newerTables.addAll(backup.tables());
             Optional<RetentionRule> own = rule.filter(known -> backup.rule().equals(Optional.of(known.name())));
             if (own.isEmpty()) {
@@ -82,8 +85,8 @@ public final class Retention {
 
     /** Returns the decisions as texts for people. */
     public static Map<BackupId, String> describe(
-            Optional<RetentionRule> rule, List<WriterBackup> backups, LibraryNames names) {
-        return decide(rule, backups, names).entrySet().stream()
+            Optional<RetentionRule> rule, List<WriterBackup> backups, LibraryNames names, Location location) {
+        return decide(rule, backups, names, location).entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().description()));
     }
@@ -107,12 +110,14 @@ public final class Retention {
     }
 
     /** Tells what to do if a table is missing on purpose. */
-    private static String ifDropped(WriterBackup backup, Set<TableName> newerTables, LibraryNames names) {
+    private static String ifDropped(
+            WriterBackup backup, Set<TableName> newerTables, LibraryNames names, Location location) {
         return backup.tables().stream()
                 .filter(table -> !newerTables.contains(table))
                 .findFirst()
                 .map(table -> ". Newer backups do not have table " + table + ". If it was dropped on purpose: "
-                        + names.adminRequest("PUT", "/dropped-tables/" + table.encoded()))
+                        + Repositories.withLocation(
+                                names.adminRequest("PUT", "/dropped-tables/" + table.encoded()), location))
                 .orElse("");
     }
 

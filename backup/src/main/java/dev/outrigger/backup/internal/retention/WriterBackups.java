@@ -175,7 +175,7 @@ public final class WriterBackups {
         for (IndexEntry entry : entries) {
             backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
         }
-        return Retention.describe(rule, known(), context.names().get());
+        return Retention.describe(rule, known(), context.names().get(), repository.location());
     }
 
     /** Returns what {@link #read} has returned. */

@@ -107,9 +107,10 @@ final class Survey {
                     : "good copies of all its tables";
             found.add(new Stoppage(
                     "backup " + id + " at " + location + " is damaged, and no newer backup has " + what,
-                    "Back up all tables to that location, and send " + context.request("PUT", "/dropped-tables/TABLE")
-                            + " for each one that is gone on purpose. " + context.request("GET", "/backups/" + id) + "?"
-                            + Repositories.asQuery(location)
+                    "Back up all tables to that location, and send "
+                            + Repositories.withLocation(context.request("PUT", "/dropped-tables/TABLE"), location)
+                            + " for each one that is gone on purpose. "
+                            + Repositories.withLocation(context.request("GET", "/backups/" + id), location)
                             + " names the damaged files; if you have repaired them, verify that backup again"));
         });
     }

@@ -337,7 +337,7 @@ class BackupCatalogTest {
         } while (cursor.isPresent());
         WriterBackups stored = new WriterBackups(location.context(), repository, new WriterName(TestLocation.NODE));
         assertThat(listed)
-                .isEqualTo(Retention.describe(rule, stored.read(), LibraryNames.unchanged()))
+                .isEqualTo(Retention.describe(rule, stored.read(), LibraryNames.unchanged(), repository.location()))
                 .containsEntry(new BackupId("b2"), "stays: it has the last good copy of table users")
                 .containsEntry(new BackupId("b3"), "retention rule default may delete it");
     }

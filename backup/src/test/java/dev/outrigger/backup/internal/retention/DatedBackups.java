@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.naming.LibraryNames;
 import java.time.Instant;
 import java.util.List;
@@ -50,8 +51,8 @@ final class DatedBackups {
 
     /** Returns the reasons of the backups that stay, by their sequence numbers. */
     static SortedMap<Long, String> kept(BackupPolicy policy, List<WriterBackup> backups) {
-        Map<BackupId, RetentionDecision> decisions =
-                Retention.decide(RetentionRule.of(policy), backups, LibraryNames.unchanged());
+        Map<BackupId, RetentionDecision> decisions = Retention.decide(
+                RetentionRule.of(policy), backups, LibraryNames.unchanged(), Location.parse("s3://bucket/backups"));
         SortedMap<Long, String> reasons = new TreeMap<>();
         for (WriterBackup backup : backups) {
             if (decisions.get(backup.id()) instanceof RetentionDecision.Keep keep) {

@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.naming.LibraryNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RetentionTest {
+
+    private static final Location LOCATION = Location.parse("file:///my backups");
 
     private static final RuleName RULE = new RuleName("default");
 
@@ -87,7 +90,7 @@ class RetentionTest {
     }
 
     private static Set<BackupId> deletable(RetentionRule rule, List<WriterBackup> backups) {
-        return Retention.decide(Optional.of(rule), backups, LibraryNames.unchanged()).entrySet().stream()
+        return Retention.decide(Optional.of(rule), backups, LibraryNames.unchanged(), LOCATION).entrySet().stream()
                 .filter(decision -> decision.getValue() instanceof Delete)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
@@ -141,14 +144,15 @@ class RetentionTest {
 
     @Test
     void withoutARuleNothingIsDeleted() {
-        assertThat(Retention.decide(Optional.empty(), parse("a a a a a"), LibraryNames.unchanged())
+        assertThat(Retention.decide(Optional.empty(), parse("a a a a a"), LibraryNames.unchanged(), LOCATION)
                         .values())
                 .allMatch(decision -> decision instanceof Keep);
     }
 
     @Test
     void theReasonIsGiven() {
-        assertThat(Retention.decide(Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"), LibraryNames.unchanged())
+        assertThat(Retention.decide(
+                                Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"), LibraryNames.unchanged(), LOCATION)
                         .values())
                 .containsExactly(
                         new Keep("newer good backups of retention rule default: 0 (expected: >= 1)"),
@@ -156,8 +160,9 @@ class RetentionTest {
                         new Keep("no retention rule applies to it"),
                         new Delete(keepLast(1)),
                         new Delete(keepLast(1)),
-                        new Keep("it has the last verified copy of table a. Newer backups do not have table b."
-                                + " If it was dropped on purpose: PUT /dropped-tables/b"));
+                        new Keep(
+                                "it has the last verified copy of table a. Newer backups do not have table b."
+                                        + " If it was dropped on purpose: PUT /dropped-tables/b?location=file:///my%2520backups"));
     }
 
     /** Random histories. After each collection the two copies of each table exist that existed before. */
