@@ -72,15 +72,12 @@ final class GroupAdmin {
         if (!divisions.isLeader(group) || successor.isEmpty()) {
             return;
         }
-        router.administer(
-                group,
-                (client, server, callId, millis) -> new TransferLeadershipRequest(
-                        client,
-                        server,
-                        divisions.groupId(group),
-                        callId,
-                        successor.get(),
-                        Math.min(millis, transferTimeout.toMillis())));
+        // The group refuses writes during a transfer, so all attempts must end before a waiting write times out.
+        router.withTimeout(transferTimeout)
+                .administer(
+                        group,
+                        (client, server, callId, millis) -> new TransferLeadershipRequest(
+                                client, server, divisions.groupId(group), callId, successor.get(), millis));
     }
 
     /**

@@ -62,10 +62,12 @@ class MembershipTest {
             }
             cluster.awaitLeaders();
 
-            cluster.node("n1").membership().transferLeadership();
+            await().untilAsserted(() -> {
+                cluster.node("n1").membership().transferLeadership();
+                assertThat(joined.divisions())
+                        .allSatisfy(view -> assertThat(view.role()).isEqualTo(DivisionRole.LEADER));
+            });
 
-            await().untilAsserted(() -> assertThat(joined.divisions())
-                    .allSatisfy(view -> assertThat(view.role()).isEqualTo(DivisionRole.LEADER)));
             cluster.node("n1").keys().set(bytes("k"), bytes("v"), SetCondition.ALWAYS);
             assertThat(joined.keys().get(bytes("k"))).hasValue(bytes("v"));
         }
