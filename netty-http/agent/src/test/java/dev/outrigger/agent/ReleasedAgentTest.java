@@ -33,6 +33,8 @@ class ReleasedAgentTest {
             "Start scripts and probes use these. Keep the defaults, and read an old name beside a new one.");
     private static final ReleasedFacts PRESETS = new ReleasedFacts(
             "agent-presets.txt", "Settings and alerts name these. Keep each preset, and the names of its checks.");
+    private static final ReleasedFacts TARGETS = new ReleasedFacts(
+            "agent-preset-targets.txt", "Servers and dashboards rely on these. Keep each main class and each pattern.");
     private static final ReleasedFacts EXIT_CODES =
             new ReleasedFacts("agent-exit-codes.txt", "Scripts and service units test these. Keep each number.");
 
@@ -111,13 +113,18 @@ class ReleasedAgentTest {
 
     @Test
     void eachReleasedPresetHasItsChecks() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("src/main/resources/dev/outrigger/agent/presets"))) {
-            for (Path file : files.toList()) {
-                addChecks(file.getFileName().toString().replace(".properties", ""));
-            }
+        for (String preset : presets()) {
+            addChecks(preset);
         }
 
         PRESETS.assertKeptIn(facts, Releases.BEFORE_0_4);
+    }
+
+    private static List<String> presets() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/main/resources/dev/outrigger/agent/presets"))) {
+            return files.map(file -> file.getFileName().toString().replace(".properties", ""))
+                    .toList();
+        }
     }
 
     /** A preset may define a check that only runs if the operator gives it an effect. */
@@ -138,6 +145,23 @@ class ReleasedAgentTest {
             }
         }
         assertThat(facts).anyMatch(fact -> fact.startsWith("preset " + preset + " runs "));
+    }
+
+    @Test
+    void eachReleasedPresetHasItsMainClassesAndMBeanPatterns() throws IOException {
+        for (String preset : presets()) {
+            addItems(preset, "main-class", ",");
+            addItems(preset, "mbeans", ";");
+        }
+
+        TARGETS.assertKeptIn(facts, Releases.BEFORE_0_4);
+    }
+
+    private void addItems(String preset, String setting, String separator) {
+        String items = read("preset=" + preset).read(setting, "", text -> text).orElseThrow();
+        for (String item : items.split(separator, -1)) {
+            facts.add("preset " + preset + " has in " + setting + " " + item.strip());
+        }
     }
 
     @Test
