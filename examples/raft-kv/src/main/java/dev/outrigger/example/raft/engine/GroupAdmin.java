@@ -2,6 +2,7 @@ package dev.outrigger.example.raft.engine;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.example.kv.store.StoreException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,12 +23,13 @@ final class GroupAdmin {
 
     private final Router router;
     private final LocalDivisions divisions;
-    private final Duration transferTimeout;
+    private final Router transfers;
 
     GroupAdmin(Router router, LocalDivisions divisions, Duration electionTimeout) {
         this.router = requireNonNull(router, "router");
         this.divisions = requireNonNull(divisions, "divisions");
-        this.transferTimeout = electionTimeout.multipliedBy(4);
+        // A group refuses writes during a transfer, so all attempts must end before a waiting write times out.
+        this.transfers = router.withTimeout(electionTimeout.multipliedBy(4));
     }
 
     /** Adds a waiting member to a group when it has caught up with the log. */
@@ -72,12 +74,26 @@ final class GroupAdmin {
         if (!divisions.isLeader(group) || successor.isEmpty()) {
             return;
         }
-        // The group refuses writes during a transfer, so all attempts must end before a waiting write times out.
-        router.withTimeout(transferTimeout)
-                .administer(
-                        group,
-                        (client, server, callId, millis) -> new TransferLeadershipRequest(
-                                client, server, divisions.groupId(group), callId, successor.get(), millis));
+        try {
+            transfers.administer(
+                    group,
+                    (client, server, callId, millis) -> new TransferLeadershipRequest(
+                            client, server, divisions.groupId(group), callId, successor.get(), millis));
+        } catch (StoreException e) {
+            // If the successor refuses the connection, Ratis 3.3.0 may go on refusing writes until the next election.
+            stepDown(group);
+            throw e;
+        }
+    }
+
+    /** Causes an election if this node is the leader. */
+    private void stepDown(GroupName group) {
+        if (divisions.isLeader(group)) {
+            transfers.administer(
+                    group,
+                    (client, server, callId, millis) -> new TransferLeadershipRequest(
+                            client, divisions.self(), divisions.groupId(group), callId, null, millis));
+        }
     }
 
     /**

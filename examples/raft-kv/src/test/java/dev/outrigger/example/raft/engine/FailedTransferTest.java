@@ -21,7 +21,7 @@ class FailedTransferTest {
     /** The followers of an idle group have the same log, so either can be the successor. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aTransferToAStoppedMemberEndsBeforeTheCallTimeout(int stopped, @TempDir Path directory) {
+    void aGroupAcceptsWritesAfterATransferToAStoppedMember(int stopped, @TempDir Path directory) {
         try (TestCluster cluster =
                 TestCluster.ofThree(directory, settings -> settings.callTimeout(Duration.ofHours(1)))) {
             RaftEngine leader = cluster.leaderOf(GroupName.ofShard(0));
