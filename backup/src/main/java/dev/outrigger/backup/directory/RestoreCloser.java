@@ -57,11 +57,18 @@ final class RestoreCloser {
     /** Closes the table that a restore replaces. The action may fail only for a table that the host cannot know. */
     void close(TableName table) throws Exception {
         // Before the action, which may close some files and then fail.
-        boolean isNew = isMissing(table) && !seen.contains(table.value()) && !hasOpenFile(table);
+        boolean wasMissing = isMissing(table);
+        boolean isNew = wasMissing && !seen.contains(table.value()) && !hasOpenFile(table);
         try {
             settings.closer.run(table);
         } catch (Exception e) {
-            if (e instanceof InterruptedException || !isMissing(table)) {
+            if (e instanceof InterruptedException) {
+                throw e;
+            }
+            if (!isMissing(table)) {
+                if (wasMissing) {
+                    setAsideAfterFailure(table, e);
+                }
                 throw e;
             }
             if (!isNew) {
@@ -93,6 +100,18 @@ final class RestoreCloser {
                         + " Delete it unless it has writes that you need",
                 table,
                 place);
+    }
+
+    /** Leaves a directory whose files are open, since the next attempt could not tell that the engine still uses them. */
+    private void setAsideAfterFailure(TableName table, Exception failure) {
+        note(table); // The engine knows the table now, so a further failure counts too.
+        try {
+            if (!hasOpenFile(table)) {
+                setAsideNewDirectory(table);
+            }
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
     }
 
     /** Closes a restored table that must go. An open action can fail after it has started the engine, which would go on with those files. */

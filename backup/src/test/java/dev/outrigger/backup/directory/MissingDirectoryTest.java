@@ -247,6 +247,38 @@ class MissingDirectoryTest {
         assertThat(setAside()).hasContent("flushed");
     }
 
+    @Test
+    void aCloseActionThatFailsAfterwardsLeavesNoEmptyTableEither() throws Exception {
+        closer = table -> {
+            host.write("orders/1.log", "flushed");
+            FAILS.run(table);
+        };
+        start();
+
+        assertThatThrownBy(this::restore).hasMessage("the host fails");
+
+        assertThat(tables.exists(ORDERS)).isFalse();
+        assertThat(setAside()).hasContent("flushed");
+        assertFailedCloseStopsTheRestore();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void whatAFailedCloseActionHasCreatedStaysWhileTheEngineUsesIt() throws Exception {
+        List<FileChannel> open = new ArrayList<>();
+        closer = table -> {
+            host.write("orders/1.log", "flushed");
+            open.add(host.openFile("orders/1.log", READ));
+            FAILS.run(table);
+        };
+        start();
+
+        assertThatThrownBy(this::restore).hasMessage("the host fails");
+
+        open.get(0).close();
+        assertThat(host.contents(ORDERS)).containsValue("flushed");
+    }
+
     private Path setAside() throws IOException {
         return FileTree.list(host.root.resolve(".outrigger/set-aside")).get(0).resolve("orders/1.log");
     }
