@@ -319,8 +319,19 @@ public final class Backups implements Extension, AutoCloseable {
         if (startCalled.get() && policies.safeguards().active().pause()) {
             scheduled = false;
             schedule(); // Cancels what was planned without the pause.
+        } else if (started) {
+            recordKeepSettings();
         }
         sidecarWait.end();
+    }
+
+    /** A cleanup records them, and that of the start may have run before the sidecar's settings were known. */
+    private void recordKeepSettings() {
+        try {
+            policies.locations().forEach(maintenance::submitGcOnce);
+        } catch (TaskRefusedException | TaskStoreException e) {
+            scheduled = false; // The check of the state directory tries it again.
+        }
     }
 
     private BackupOverview.Node node() {

@@ -1,6 +1,7 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.internal.retention.KeepSetting;
 import dev.outrigger.backup.internal.retention.KeepSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
@@ -127,7 +128,7 @@ final class OperatorPolicy {
                         "backup-location: none (expected: the directory or bucket for " + names + ")"));
         BackupPolicy code = ofHost.isEmpty() ? BackupPolicy.at(where) : ofHost.get(0);
         BackupPolicy policy = change(code, where);
-        KeepSettings keeping = new KeepSettings(policy, code, Set.of()).withGiven(given);
+        KeepSettings keeping = new KeepSettings(policy, code, KeepSetting.among(given));
         try {
             return new BackupPolicies(List.of(policy), paused, Optional.of(keeping));
         } catch (IllegalArgumentException e) {

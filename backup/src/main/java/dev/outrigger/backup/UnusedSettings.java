@@ -49,7 +49,9 @@ final class UnusedSettings implements HealthCheck {
                 clearRefusal(values),
                 TypedValues.is(values.getOrDefault(Setting.BACKUP_PAUSED, ""), "true"),
                 retentionStop(values.keySet()),
-                used.stream().map(BackupSettings::name).collect(Collectors.toSet())));
+                Optional.of(new Safeguards.InEffect(
+                        used.stream().map(BackupSettings::name).collect(Collectors.toSet()),
+                        inEffect.locationsMeantBy(given)))));
         unused = Set.copyOf(values.keySet());
         isIdentityFileUsed = identityFile == null ? () -> true : inEffect.keys().identityTest(identityFile);
     }

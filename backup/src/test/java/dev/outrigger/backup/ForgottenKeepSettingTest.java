@@ -11,10 +11,14 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.task.TaskOptions;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,11 +143,7 @@ class ForgottenKeepSettingTest {
 
     @Test
     void aSettingOfTheSidecarThatTheHostPassesOnInCodeIsRecordedToo() throws Exception {
-        TestSidecar sidecar = new TestSidecar().settings(settings("keep-yearly=3"));
-        host.node
-                .install(sidecar, builder -> builder.policy(KEEP_ONE.keepYearly(3)))
-                .sidecar
-                .start();
+        startPassingOn(builder -> builder.policy(KEEP_ONE.keepYearly(3)), "keep-yearly=3");
         backUpInThreeYears();
         start();
         assertThat(host.backups()).hasSize(3);
@@ -151,10 +151,93 @@ class ForgottenKeepSettingTest {
     }
 
     @Test
+    void aNoneThatTheHostPassesOnInCodeIsRecordedToo() throws Exception {
+        startPassingOn(builder -> builder.policy(BackupPolicy.at(TEST_LOCATION)), "keep-last=none");
+        backUpInThreeYears();
+        start();
+        assertThat(host.backups()).hasSize(3);
+        assertThat(host.operator.upkeep()).contains("backup-keep-last=none again");
+    }
+
+    @Test
+    void aNoneThatChangesNothingInTheHostMayBeRemoved() throws Exception {
+        startPassingOn(builder -> builder.policy(KEEP_ONE), "keep-monthly=none", "time-zone=UTC");
+        start();
+        assertThat(host.operator.upkeep()).isEmpty();
+    }
+
+    @Test
+    void aCleanupBeforeTheSidecarStartsLeavesTheRecord() throws Exception {
+        startPassingOn(builder -> builder.policy(KEEP_ONE.keepYearly(3)), "keep-yearly=3");
+        backUpInThreeYears();
+
+        cleanUpBeforeTheSidecar(KEEP_ONE.keepYearly(3), "keep-yearly=3");
+        start();
+
+        assertThat(host.backups()).hasSize(3);
+    }
+
+    @Test
+    void aSidecarThatStartsAfterTheFirstCleanupRecordsItsSettingsAtOnce() throws Exception {
+        ofHost = BackupPolicy.at(TEST_LOCATION);
+        start();
+        backUpInThreeYears();
+
+        cleanUpBeforeTheSidecar(KEEP_ONE.keepYearly(3), "keep-yearly=3");
+        host.node.sidecar.start();
+        host.operator.awaitIdle();
+        ofHost = KEEP_ONE;
+        start();
+
+        assertThat(host.backups()).hasSize(3);
+    }
+
+    @Test
+    void aSettingForAnotherLocationDoesNotReplaceTheRecordedOne() throws Exception {
+        BackupPolicy other = BackupPolicy.at("s3://bucket/other").keepLast(1);
+        startPassingOn(
+                builder -> builder.policy(KEEP_ONE.keepYearly(3)).policy(other),
+                "location=" + TEST_LOCATION,
+                "keep-yearly=3");
+        backUpInThreeYears();
+
+        startPassingOn(
+                builder -> builder.policy(KEEP_ONE).policy(other.keepYearly(1)),
+                "location=" + other.location(),
+                "keep-yearly=1");
+
+        assertThat(host.backups()).hasSize(3);
+    }
+
+    /** Starts a host that reads the settings itself, and gives them only to its sidecar. */
+    private void startPassingOn(UnaryOperator<BackupsBuilder> code, String... lines) throws Exception {
+        host.close();
+        host.node
+                .install(new TestSidecar().settings(settings(lines)), code)
+                .sidecar
+                .start();
+        host.operator.awaitIdle();
+    }
+
+    private void cleanUpBeforeTheSidecar(BackupPolicy policy, String setting) throws Exception {
+        host.close();
+        host.node.install(
+                new TestSidecar().settings(settings(setting)),
+                builder -> builder.policy(policy)
+                        .startedByHost()
+                        .task("compact", TaskOptions.defaults(), task -> TaskResult.none()));
+        host.node.backups.start();
+        host.node.clock.advance(Duration.ofHours(2));
+        host.node.backups.enqueue(TaskRequest.of("compact", "")); // Makes the queue look at the clock.
+        host.operator.awaitIdle();
+    }
+
+    @Test
     void aNodeThatHasLostItsWholePolicyIsDegraded() throws Exception {
         host.start(builder -> builder.settings(settings("keep-daily=7", "at=02:00")));
         host.start(builder -> builder);
-        assertThat(host.operator.upkeep()).contains("backup-keep-daily=7 again");
+        assertThat(host.operator.upkeep())
+                .contains("backup-keep-daily=7 again", "also set backup-location=s3://bucket, and the schedule");
     }
 
     @Test

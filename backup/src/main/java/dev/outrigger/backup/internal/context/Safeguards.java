@@ -9,7 +9,7 @@ import java.util.Set;
  */
 public final class Safeguards {
 
-    private volatile Active active = new Active(Optional.empty(), false, Optional.empty(), Set.of());
+    private volatile Active active = new Active(Optional.empty(), false, Optional.empty(), Optional.empty());
 
     /**
      * The safeguards that apply.
@@ -17,10 +17,25 @@ public final class Safeguards {
      * @param clearRefusal why no backup is written in clear, with the remedy
      * @param pause whether the node behaves as if backups were paused
      * @param retentionStop why no retention rule deletes, as a clause that can follow "while"
-     * @param inEffect the names of the sidecar's settings that the backups do use. They are the operator's even if the host has passed them on in code
+     * @param inEffect empty until the sidecar starts
      */
     public record Active(
-            Optional<String> clearRefusal, boolean pause, Optional<String> retentionStop, Set<String> inEffect) {}
+            Optional<String> clearRefusal,
+            boolean pause,
+            Optional<String> retentionStop,
+            Optional<InEffect> inEffect) {}
+
+    /**
+     * The settings of the sidecar that the backups do use. They are the operator's even if the host has passed them on in code.
+     *
+     * @param locations of the policies that these settings are meant for
+     */
+    public record InEffect(Set<String> names, Set<String> locations) {
+
+        public Set<String> at(String location) {
+            return locations.contains(location) ? names : Set.of();
+        }
+    }
 
     public Active active() {
         return active;

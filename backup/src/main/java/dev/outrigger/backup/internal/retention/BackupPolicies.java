@@ -88,7 +88,8 @@ public record BackupPolicies(
     public Optional<KeepSettings> keepSettings(Location location) {
         return at(location)
                 .map(policy -> ofOperator.orElseGet(() -> KeepSettings.unchanged(policy)))
-                .map(settings -> settings.withGiven(safeguards.active().inEffect()));
+                .map(settings ->
+                        settings.withSidecar(safeguards.active().inEffect().map(used -> used.at(location.toString()))));
     }
 
     /** Returns these settings if they may be recorded and applied now. A pause records nothing, so that an operator can try settings out. */

@@ -7,6 +7,8 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The settings of an operator that decide which backups stay. Their values are texts that the settings accept, in one spelling each. */
@@ -32,6 +34,11 @@ public enum KeepSetting {
     /** Returns the setting with a name such as {@code backup-keep-last}. */
     public static Optional<KeepSetting> named(String key) {
         return Stream.of(values()).filter(setting -> setting.key.equals(key)).findFirst();
+    }
+
+    /** Returns the settings with these names, and ignores the names of other settings. */
+    public static Set<KeepSetting> among(Set<String> keys) {
+        return keys.stream().flatMap(key -> named(key).stream()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the name that an operator types. */

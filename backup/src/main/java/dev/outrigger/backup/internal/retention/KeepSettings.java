@@ -9,7 +9,6 @@ import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,15 +20,23 @@ import java.util.Set;
  *
  * @param policy with which this process runs
  * @param ofHost the policy before the operator's settings have changed it
- * @param given the settings that the operator has given to this process, also with the value {@code none}
+ * @param given the settings that the operator has given to the backups of this process, also with the value {@code none}
+ * @param ofSidecar the settings that the operator has given to the sidecar, and that the policy has. The host may have passed them on in its
+ *     code. Empty until the sidecar starts. Before that, any value of the host may be the operator's
  */
-public record KeepSettings(BackupPolicy policy, BackupPolicy ofHost, Set<KeepSetting> given) {
+public record KeepSettings(
+        BackupPolicy policy, BackupPolicy ofHost, Set<KeepSetting> given, Optional<Set<KeepSetting>> ofSidecar) {
 
     /** Each lost race is a write of another member, and a member writes once in a cleanup. */
     private static final int MAX_ATTEMPTS = 10;
 
     public KeepSettings {
         given = Set.copyOf(given);
+    }
+
+    /** Creates the settings of a process whose host passes none on in its code. */
+    public KeepSettings(BackupPolicy policy, BackupPolicy ofHost, Set<KeepSetting> given) {
+        this(policy, ofHost, given, Optional.of(Set.of()));
     }
 
     /**
@@ -44,11 +51,9 @@ public record KeepSettings(BackupPolicy policy, BackupPolicy ofHost, Set<KeepSet
         return new KeepSettings(policy, policy, Set.of());
     }
 
-    /** Adds settings whose values the policy has already, and ignores the names of other settings. */
-    public KeepSettings withGiven(Set<String> names) {
-        Set<KeepSetting> all = new HashSet<>(given);
-        names.forEach(name -> KeepSetting.named(name).ifPresent(all::add));
-        return new KeepSettings(policy, ofHost, all);
+    /** @param names of the sidecar's settings whose values the policy has; empty until the sidecar starts */
+    KeepSettings withSidecar(Optional<Set<String>> names) {
+        return new KeepSettings(policy, ofHost, given, names.map(KeepSetting::among));
     }
 
     /** Records the given settings, unless the location has these values already. The values of forgotten settings stay. */
@@ -70,11 +75,16 @@ public record KeepSettings(BackupPolicy policy, BackupPolicy ofHost, Set<KeepSet
     }
 
     private Map<KeepSetting, String> valuesAfter(KeepRecord last) {
-        Map<KeepSetting, String> next = forgottenValues(last);
+        Map<KeepSetting, String> next = new EnumMap<>(KeepSetting.class);
+        next.putAll(ofSidecar.isPresent() ? forgottenValues(last) : last.values());
+        // Also a "none" that the host has passed on, since its code may have a value without that setting.
+        ofSidecar.orElse(Set.of()).forEach(setting -> next.put(setting, setting.valueIn(policy)));
         for (KeepSetting setting : given) {
             // "none" matters only where it removes a value of the host.
             if (valueIn(policy, setting).isPresent() || valueIn(ofHost, setting).isPresent()) {
                 next.put(setting, setting.valueIn(policy));
+            } else {
+                next.remove(setting);
             }
         }
         if (RetentionRule.of(policy).isEmpty() && next.keySet().equals(Set.of(KeepSetting.TIME_ZONE))) {
@@ -110,7 +120,7 @@ public record KeepSettings(BackupPolicy policy, BackupPolicy ofHost, Set<KeepSet
     private Map<KeepSetting, String> forgottenValues(KeepRecord record) {
         Map<KeepSetting, String> absent = new EnumMap<>(KeepSetting.class);
         record.values().forEach((setting, value) -> {
-            if (!given.contains(setting) && !value.equals(setting.valueIn(policy))) {
+            if (!isGiven(setting) && !value.equals(setting.valueIn(policy))) {
                 absent.put(setting, value);
             }
         });
@@ -119,6 +129,10 @@ public record KeepSettings(BackupPolicy policy, BackupPolicy ofHost, Set<KeepSet
             absent.values().removeIf(KeepSetting.NONE::equals);
         }
         return absent;
+    }
+
+    private boolean isGiven(KeepSetting setting) {
+        return given.contains(setting) || ofSidecar.orElse(Set.of()).contains(setting);
     }
 
     private Optional<RetentionRule> ruleWith(Map<KeepSetting, String> values) {

@@ -58,7 +58,12 @@ final class Survey {
         if (settings.isPresent()) {
             findInBackups();
         }
-        findForgotten(settings.orElseGet(() -> KeepSettings.unchanged(BackupPolicy.at(location.toString()))));
+        findForgotten(
+                settings.orElseGet(() -> KeepSettings.unchanged(BackupPolicy.at(location.toString()))),
+                settings.isPresent()
+                        ? ""
+                        : ". The node has no policy for that location, so also set backup-location=" + location
+                                + ", and the schedule if you want one");
         return List.copyOf(found);
     }
 
@@ -140,14 +145,15 @@ final class Survey {
         }
     }
 
-    private void findForgotten(KeepSettings settings) throws IOException {
+    private void findForgotten(KeepSettings settings, String furtherRemedy) throws IOException {
         try {
             for (KeepSettings.Forgotten each : settings.forgotten(repository, context.writer())) {
                 String key = each.setting().key();
                 found.add(new Stoppage(
                         "this node was started without " + key + ", so the recorded value " + each.recorded()
                                 + " goes on keeping backups at " + location,
-                        "Start the node with " + key + "=" + each.recorded() + " again, or " + ifRemoved(each)));
+                        "Start the node with " + key + "=" + each.recorded() + " again, or " + ifRemoved(each)
+                                + furtherRemedy));
             }
         } catch (UnreadableKeepRecordException e) {
             found.add(new Stoppage(
