@@ -3,6 +3,7 @@ package dev.outrigger.backup.directory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileFailures;
@@ -34,7 +35,7 @@ import java.nio.file.StandardCopyOption;
 final class TableExchange {
 
     /** The name of the file in a restored table that contains the id of the restore. */
-    static final String ORIGIN = ".outrigger-restore";
+    static final String ORIGIN = ToolRestore.FILE;
 
     /** The name of the old table in the directory of the restore. */
     static final String REPLACED = "replaced";
@@ -75,7 +76,7 @@ final class TableExchange {
         Path origin = table.resolve(ORIGIN);
         try {
             return Files.isRegularFile(origin, NOFOLLOW_LINKS)
-                    && Files.readString(origin, UTF_8).equals(restore.value());
+                    && ToolRestore.restoreIn(Files.readString(origin, UTF_8)).equals(restore.value());
         } catch (IOException e) {
             throw FileFailures.at(origin, e);
         }
