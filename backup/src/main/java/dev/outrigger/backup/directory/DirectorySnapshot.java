@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,18 +51,18 @@ record DirectorySnapshot(
             return OptionalLong.empty(); // Files have no identity there.
         }
         Set<Object> live = new HashSet<>();
-        forEachFile(table.directory, file -> live.add(file.fileKey()));
+        forEachFile(table.directory, (path, file) -> live.add(file.fileKey()));
         AtomicLong bytes = new AtomicLong();
-        forEachFile(links, file -> bytes.addAndGet(live.contains(file.fileKey()) ? 0 : file.size()));
+        forEachFile(links, (path, file) -> bytes.addAndGet(live.contains(file.fileKey()) ? 0 : file.size()));
         return OptionalLong.of(bytes.get());
     }
 
     /** Skips files that the host deletes meanwhile. */
-    private static void forEachFile(Path directory, Consumer<BasicFileAttributes> action) throws IOException {
+    static void forEachFile(Path directory, BiConsumer<Path, BasicFileAttributes> action) throws IOException {
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                action.accept(attributes);
+                action.accept(file, attributes);
                 return FileVisitResult.CONTINUE;
             }
 

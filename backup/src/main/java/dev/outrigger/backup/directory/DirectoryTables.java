@@ -48,6 +48,7 @@ import java.util.concurrent.locks.Lock;
  * <ul>
  *   <li>A snapshot links the files whose bytes cannot change, and copies the others. If the host has a file locked or open for writing, the
  *       table is closed meanwhile. If a linked file changes all the same, the backup takes another snapshot that copies all files.
+ *   <li>With a {@linkplain DirectoryTablesBuilder#checkpoint checkpoint}, the engine writes the snapshot instead, and keeps running.
  *   <li>A restored table replaces the old one with two renames while the host has closed it. If the process ends in between, the next
  *       {@linkplain DirectoryTablesBuilder#open() start} puts the old table back, and the restore continues. If the host cannot open the
  *       restored table, the old one is put back too. On Linux, a restore fails and changes nothing if the close action leaves a file open
@@ -83,6 +84,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private final Map<TableName, LiveTable> liveTables = new ConcurrentHashMap<>();
     private final LockGuard guard;
     private final RestoreCloser closer;
+    private final Checkpoints checkpoints;
     private final StagingDirectory staging;
     private final Path temporary;
 
@@ -101,6 +103,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         this.data = data;
         this.guard = LockGuard.of(settings.process, data.realOwn);
         this.closer = new RestoreCloser(settings, data);
+        this.checkpoints = new Checkpoints(settings, this::isRejected);
         this.staging = data.staging;
         this.temporary = data.own.resolve("temporary");
     }
@@ -121,6 +124,29 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     }
 
     /**
+     * Lets the engine write a consistent copy of a table while it runs.
+     *
+     * <p>Called on a thread of its own, without the write lock. It is never called twice at once for a table, nor while
+     * a restore replaces that table. It is never interrupted, since that would close the file channels of the engine.
+     * If the backup gives up, the directory is taken away, and the action is left to end.
+     */
+    @FunctionalInterface
+    public interface Checkpoint {
+
+        /**
+         * Writes the files that a restore puts in place of the table. They must have all writes that were acknowledged
+         * before this call. They may be hard links to live files whose existing bytes never change.
+         *
+         * <p>Leave the reading of locked files to the engine: to close such a file would release the lock.
+         *
+         * @param directory does not exist yet, and is on the file system of the table. Its parent exists, is removed
+         *     with it, and may be used for temporary files
+         * @throws Exception if the copy cannot be written; the backup of this table then fails
+         */
+        void write(TableName table, Path directory) throws Exception;
+    }
+
+    /**
      * Summarizes the content of a table, so that a test restore can compare the restored copy with the original.
      *
      * <p>A fingerprint must not open a file that the host has locked, because closing the file would release the lock.
@@ -131,10 +157,11 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         /**
          * Returns a short text that differs if data is missing, such as the number of records and the last one. Called
          * on a thread of the sidecar, for each snapshot and each test restore. During a snapshot nobody writes to the
-         * table, so writes wait for this method.
+         * table, so writes wait for this method. With a {@link Checkpoint} it gets the copy instead, and no write waits.
          *
          * @param table the directory of a live or a restored table. A restored table lacks the excluded files. This
-         *     method must not change any file of a live table
+         *     method must not change any file of a live table, nor a hard link to one. What else it changes in a
+         *     checkpoint becomes part of the backup
          * @throws Exception if the table cannot be read; the backup of the table or the test restore then fails
          */
         String of(Path table) throws Exception;
@@ -192,12 +219,13 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     /**
      * Stops trying to open closed tables, and unlocks the directory so that another process can use it. Waits up to 2
-     * seconds for a running attempt to open a table, and does not interrupt it. A process that is about to end need not
-     * call this method.
+     * seconds for a running attempt to open a table, and as long for running checkpoints, whose backups
+     * fail. It interrupts neither. A process that is about to end need not call this method.
      */
     @Override
     public void close() throws IOException {
         data.reopening.stop();
+        checkpoints.stop();
         OpenLayouts.OF_PROCESS.remove(data);
         if (lock.isPresent()) {
             lock.get().close();
@@ -227,6 +255,10 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         if (!hasData(table)) {
             return Optional.empty();
         }
+        if (settings.checkpoint.isPresent()) {
+            createTemporary();
+            return checkpoints.take(live(table), temporary);
+        }
         return Optional.ofNullable(take(List.of(live(table))).get(table));
     }
 
@@ -243,10 +275,14 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     /**
      * Takes snapshots at the same moment of all tables that share a write lock. Tables with different locks are handled
-     * one after the other, because holding several locks could cause a deadlock.
+     * one after the other, because holding several locks could cause a deadlock. Returns no snapshot if the
+     * engine writes {@linkplain DirectoryTablesBuilder#checkpoint checkpoints}, since those share no moment.
      */
     @Override
     public Map<TableName, TableSnapshot> snapshots(List<TableName> tables) throws Exception {
+        if (settings.checkpoint.isPresent()) {
+            return Map.of();
+        }
         Map<Lock, List<LiveTable>> groups = new LinkedHashMap<>();
         for (TableName table : tables) {
             if (settings.writeLock.isPresent() && exists(table)) {
@@ -335,6 +371,16 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             throw new TableException("shards of table " + table + ": "
                     + staged.shards().size() + " (expected: one with the id 0, as DirectoryTables backs up)");
         }
+        checkpoints.suspend(table);
+        try {
+            completeAndPutInPlace(staged);
+        } finally {
+            checkpoints.resume(table);
+        }
+    }
+
+    private void completeAndPutInPlace(StagedTable staged) throws Exception {
+        TableName table = staged.table();
         data.reopening.suspend(table); // Without the lock of this, so that a try that hangs blocks no other table.
         try {
             // Before the host's lock is taken, since it visits every file. An earlier call may have moved them into
@@ -420,6 +466,10 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    private boolean isRejected(TableName table) {
+        return failedExchanges.stream().anyMatch(failed -> failed.table().equals(table));
     }
 
     /** Reverts the failed exchanges of a table, whichever restore has left them. */

@@ -3,11 +3,14 @@ package dev.outrigger.backup.directory;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.spi.TableName;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -16,12 +19,15 @@ import java.util.function.Predicate;
  *
  * <p>No setting is required. With the defaults, a snapshot closes its table, links or copies the files, and opens the
  * table again. {@link #writeLock}, {@link #appendOnly} and {@link #excluded} shorten the time for which the host's
- * writes wait.
+ * writes wait. With {@link #checkpoint}, the engine takes the snapshot itself and keeps running.
  *
  * <p>Each method replaces the value of an earlier call, and nothing is opened before {@link #open()}. A builder is not
  * thread-safe.
  */
 public final class DirectoryTablesBuilder {
+
+    private static final Duration DEFAULT_CHECKPOINT_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration MAX_CHECKPOINT_TIMEOUT = Duration.ofDays(365);
 
     final Path root;
     final boolean isOneTable;
@@ -34,6 +40,10 @@ public final class DirectoryTablesBuilder {
     Path process = Path.of("/proc/self"); // Tests stand in for other systems with another one.
     Predicate<String> excluded = file -> false;
     Optional<DirectoryTables.Fingerprint> fingerprint = Optional.empty();
+    Optional<DirectoryTables.Checkpoint> checkpoint = Optional.empty();
+    Duration checkpointTimeout = DEFAULT_CHECKPOINT_TIMEOUT;
+    LongSupplier nanoTime = System::nanoTime; // Tests move the time of checkpoints, and fill their volume.
+    Function<Path, File> volume = directory -> new File(directory.toString());
     TableExchange.StepListener listener = TableExchange.StepListener.NONE;
 
     DirectoryTablesBuilder(
@@ -42,6 +52,44 @@ public final class DirectoryTablesBuilder {
         this.isOneTable = isOneTable;
         this.closer = requireNonNull(closer, "closer");
         this.opener = requireNonNull(opener, "opener");
+    }
+
+    /**
+     * Lets the engine write each snapshot itself while it runs, as RocksDB does with a checkpoint and SQLite with its
+     * backup API. A backup then neither closes the table nor takes the {@link #writeLock}. Restores still do both.
+     *
+     * <p>Default: the library links or copies the files of the live table.
+     *
+     * <p>{@link #excluded} and the {@link #fingerprint} apply to the copy. The backup records the modes of the live
+     * files. The copy is removed when its table is backed up or has failed, or else after the next start.
+     *
+     * <p>Two things are given up. Tables are not captured at the same moment, even if they share a lock. And no backup
+     * calls the close action, so a wrong one shows only at a restore.
+     *
+     * @param action writes a consistent copy of a table
+     */
+    public DirectoryTablesBuilder checkpoint(DirectoryTables.Checkpoint action) {
+        this.checkpoint = Optional.of(requireNonNull(action, "action"));
+        return this;
+    }
+
+    /**
+     * Sets how long a backup waits for a {@link #checkpoint} whose copy does not grow. The backup of that table then
+     * fails, and the other tables follow. The fingerprint of the copy gets the same time.
+     *
+     * <p>Default: 10 minutes. Raise it if the engine works longer than that without adding to the copy, or if the
+     * fingerprint does.
+     *
+     * @throws IllegalArgumentException if the timeout is not positive, or longer than 365 days
+     */
+    public DirectoryTablesBuilder checkpointTimeout(Duration timeout) {
+        requireNonNull(timeout, "timeout");
+        if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_CHECKPOINT_TIMEOUT) > 0) {
+            throw new IllegalArgumentException(
+                    "checkpointTimeout: " + timeout + " (expected: > 0, and at most 365 days)");
+        }
+        this.checkpointTimeout = timeout;
+        return this;
     }
 
     /**

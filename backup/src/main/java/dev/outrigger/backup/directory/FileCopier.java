@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Copies files for the snapshots of one moment, and leaves the host space to write. Used by one thread. */
+/** Copies files for the snapshots of one moment, and leaves the host space to write. One thread copies, and any may ask for the space. */
 final class FileCopier {
 
     private static final int BLOCK_BYTES = 64 << 10;
@@ -29,8 +29,20 @@ final class FileCopier {
 
     /** @param directory on the volume of the copies. Not a {@code FileStore}, which some containers do not have */
     FileCopier(Path directory) {
-        this.volume = new File(directory.toString());
+        this(new File(directory.toString()));
+    }
+
+    FileCopier(File volume) {
+        this.volume = volume;
         this.reserveBytes = Math.min(volume.getTotalSpace() / RESERVE, volume.getUsableSpace() / 2);
+    }
+
+    long reserveBytes() {
+        return reserveBytes;
+    }
+
+    long usableBytes() {
+        return volume.getUsableSpace();
     }
 
     /** Returns how many bytes copies may use now. */

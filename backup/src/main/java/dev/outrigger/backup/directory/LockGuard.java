@@ -1,8 +1,10 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.directory.OpenFiles.Use;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,23 @@ final class LockGuard {
         batch = (int) Math.max(1, Math.min(free / 2, Math.max(MIN_BATCH, others / DESCRIPTORS_PER_FILE)));
     }
 
+    /**
+     * Opens a file that may stay locked for months, for {@link #closeLater}. Uses a stream again that could not be closed, so that backups
+     * do not use up the descriptors.
+     */
+    synchronized InputStream open(Path path, LiveFile file) throws IOException {
+        for (int i = 0; i < kept.size() && file.identity() != null; i++) {
+            if (kept.get(i).stream() instanceof RewindableFile stream
+                    && file.identity().equals(kept.get(i).file().identity())) {
+                stream.rewind();
+                kept.remove(i);
+                stillUsed = Math.min(stillUsed, kept.size());
+                return stream;
+            }
+        }
+        return new RewindableFile(path);
+    }
+
     /** Closes a stream with the next batch, or at the next {@link #release}. */
     synchronized void closeLater(InputStream stream, LiveTable table, LiveFile file) throws IOException {
         kept.add(new Kept(stream, table, file));
@@ -100,5 +119,36 @@ final class LockGuard {
             WITH_STREAMS.remove(this);
         }
         stream.close();
+    }
+
+    /** Not a channel, which an interrupt would close. */
+    private static final class RewindableFile extends BlockInputStream {
+
+        private final RandomAccessFile file;
+
+        RewindableFile(Path path) throws IOException {
+            this.file = new RandomAccessFile(path.toString(), "r");
+        }
+
+        void rewind() throws IOException {
+            file.seek(0);
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            return file.read(buffer, offset, length);
+        }
+
+        @Override
+        public long skip(long bytes) throws IOException {
+            long skipped = Math.max(0, Math.min(bytes, file.length() - file.getFilePointer()));
+            file.seek(file.getFilePointer() + skipped);
+            return skipped;
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
     }
 }

@@ -116,6 +116,11 @@ final class OpenFiles {
         return read(process, directory).hasAny;
     }
 
+    /** Tells whether a file below a directory is mapped, even if it is only read. Returns false if the system does not tell it. */
+    static boolean isAnyMapped(Path process, Path directory) throws IOException {
+        return readMappings(process, directory).hasAny;
+    }
+
     /** Returns false if the system does not tell what is open. */
     boolean isKnown() {
         return isKnown;

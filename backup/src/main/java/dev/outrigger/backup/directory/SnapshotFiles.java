@@ -126,21 +126,6 @@ final class SnapshotFiles extends TableVisitor {
         }
     }
 
-    private void requireStorable(String name, Path path, BasicFileAttributes attributes) throws TableException {
-        if (!FileNames.isExact(table.directory.relativize(path))) {
-            throw new TableException("file: " + quoted(name) + " has a name that this process cannot read (expected: "
-                    + FileNames.LOCALE_REMEDY + " the file)");
-        }
-        if (name.indexOf('\\') >= 0) {
-            throw new TableException(
-                    "file: " + quoted(name) + " (expected: no backslash; rename the file, or name it with excluded)");
-        }
-        if (!attributes.isRegularFile()) {
-            throw new TableException("file: " + quoted(name)
-                    + " is a link, a socket or a device (expected: a regular file, or one that excluded names)");
-        }
-    }
-
     private void requireReadableWhileOpen(String name, Use use, boolean isInPlace, boolean isDeclared)
             throws TableInUseException {
         if (use.locks()) {
@@ -255,7 +240,7 @@ final class SnapshotFiles extends TableVisitor {
     }
 
     @FunctionalInterface
-    private interface Reading<T> {
+    interface Reading<T> {
 
         T from(InputStream in) throws IOException;
     }

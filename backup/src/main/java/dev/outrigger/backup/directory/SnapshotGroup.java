@@ -137,10 +137,7 @@ final class SnapshotGroup implements Closeable {
     }
 
     private DirectorySnapshot take(LiveTable table, Links links, SnapshotMoment moment) throws Exception {
-        if (!Files.isDirectory(table.directory, NOFOLLOW_LINKS)) {
-            throw new TableException("table: " + TableException.quoted(table.name.value())
-                    + " is a link or a file (expected: a directory, or a name that the setting tables leaves out)");
-        }
+        requireDirectory(table);
         String reason = NO_LOCK;
         if (table.reopening.reasonOf(table.name).isPresent()) {
             // Files that the host cannot open must not become a good backup, which would displace older ones.
@@ -158,6 +155,13 @@ final class SnapshotGroup implements Closeable {
         });
     }
 
+    static void requireDirectory(LiveTable table) throws TableException {
+        if (!Files.isDirectory(table.directory, NOFOLLOW_LINKS)) {
+            throw new TableException("table: " + TableException.quoted(table.name.value())
+                    + " is a link or a file (expected: a directory, or a name that the setting tables leaves out)");
+        }
+    }
+
     private DirectorySnapshot take(LiveTable table, Links links, SnapshotMoment moment, boolean isClosed)
             throws Exception {
         List<String> warnings = new ArrayList<>();
@@ -171,7 +175,7 @@ final class SnapshotGroup implements Closeable {
         if (!visitor.excludedNames.isEmpty()) {
             warnings.add("excluded from table " + table.name + ": " + visitor.excludedNames);
         }
-        TableDescription description = visitor.collected.describe(table.name, visitor.emptyDirectories, warnings::add);
+        TableDescription description = visitor.collected.modes.describe(table.name, visitor.emptyDirectories, warnings::add);
         return new DirectorySnapshot(
                 table,
                 links.directory,

@@ -92,12 +92,12 @@ final class SnapshotInputStream extends BlockInputStream {
         table.guard.closeLater(in, table, file);
         boolean hasOtherEnds = expectedEnds.isPresent() && expectedEnds.getAsLong() != ends.getValue();
         // Not every file system changes the time of a file that is written through a mapping.
-        if (position == file.bytes() && (hasOtherEnds || isChanged() || (!file.grows() && table.isMapped(file)))) {
+        if (position == file.bytes() && (hasOtherEnds || isChanged(file, link) || (!file.grows() && table.isMapped(file)))) {
             throw stale();
         }
     }
 
-    private boolean isChanged() throws IOException {
+    static boolean isChanged(LiveFile file, Path link) throws IOException {
         boolean changed = file.isChanged(link);
         // While the host appends, the time of the file changes before its length.
         for (int checks = 1; changed && file.grows() && checks < MAX_CHECKS; checks++) {

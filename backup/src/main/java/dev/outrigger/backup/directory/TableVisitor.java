@@ -1,5 +1,8 @@
 package dev.outrigger.backup.directory;
 
+import static dev.outrigger.backup.internal.host.TableException.quoted;
+
+import dev.outrigger.backup.internal.host.TableException;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -8,6 +11,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Visits the files of a table that the host has not excluded. Does not follow symbolic links. Used by one thread, once. */
@@ -20,10 +24,17 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
 
     private final Path table;
     private final DirectoryTablesBuilder settings;
+    private final Predicate<String> excluded;
     private boolean isEmpty;
 
     TableVisitor(Path table, DirectoryTablesBuilder settings) {
+        this(table, settings, settings.excluded);
+    }
+
+    /** @param excluded takes the place of the host's setting */
+    TableVisitor(Path table, DirectoryTablesBuilder settings, Predicate<String> excluded) {
         this.table = table;
+        this.excluded = excluded;
         this.settings = settings;
     }
 
@@ -33,6 +44,9 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
     /** Called for a directory before its content. The name of the table's own directory is empty. */
     void enter(String name, Path directory) throws IOException {}
 
+    /** Called for a file or directory that is left out. */
+    void skip(Path path) {}
+
     /** Called for a file or directory that cannot be read. */
     abstract void failed(String name, IOException failure) throws IOException;
 
@@ -40,10 +54,26 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
         Files.walkFileTree(table, this);
     }
 
+    final void requireStorable(String name, Path path, BasicFileAttributes attributes) throws TableException {
+        if (!FileNames.isExact(table.relativize(path))) {
+            throw new TableException("file: " + quoted(name) + " has a name that this process cannot read (expected: "
+                    + FileNames.LOCALE_REMEDY + " the file)");
+        }
+        if (name.indexOf('\\') >= 0) {
+            throw new TableException(
+                    "file: " + quoted(name) + " (expected: no backslash; rename the file, or name it with excluded)");
+        }
+        if (!attributes.isRegularFile()) {
+            throw new TableException("file: " + quoted(name)
+                    + " is a link, a socket or a device (expected: a regular file, or one that excluded names)");
+        }
+    }
+
     @Override
     public final FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
         String name = nameOf(directory);
         if (isExcluded(name)) {
+            skip(directory);
             return FileVisitResult.SKIP_SUBTREE;
         }
         enter(name, directory);
@@ -57,6 +87,8 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
         if (!name.equals(TableExchange.ORIGIN) && !isExcluded(name)) {
             isEmpty = false;
             visit(name, file, attributes);
+        } else {
+            skip(file);
         }
         return FileVisitResult.CONTINUE;
     }
@@ -92,7 +124,7 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
         if (settings.isOneTable && SingleDirectory.FOREIGN.contains(name)) {
             return true;
         }
-        boolean isExcluded = !name.isEmpty() && settings.excluded.test(name);
+        boolean isExcluded = !name.isEmpty() && excluded.test(name);
         if (isExcluded) {
             excludedNames.add(name);
         }

@@ -8,7 +8,7 @@
  *   ROOT/.outrigger/restores/RESTORE.TABLE/replaced/…   the table that it replaces
  *   ROOT/.outrigger/restores/RESTORE.TABLE/exchanging   the exchange has begun; the next start reverts it, unless it is complete and this
  *                                                       file is renamed to "done"
- *   ROOT/.outrigger/temporary/…                         links and copies of open snapshots, and what is being deleted; removed at the next start
+ *   ROOT/.outrigger/temporary/…                         links, copies and checkpoints of snapshots, and what is being deleted; removed at the next start
  * </pre>
  *
  * <p>If one directory {@code PARENT/NAME} is the table, {@code PARENT/.NAME.outrigger} takes the place of {@code ROOT/.outrigger}.

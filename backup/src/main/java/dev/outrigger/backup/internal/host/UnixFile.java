@@ -18,10 +18,11 @@ import java.util.Optional;
  */
 public record UnixFile(Object identity, int mode, int group, int names) {
 
+    public static final int GROUP = 0070;
+
     static final int SETGID = 02000;
     static final int STICKY = 01000;
     static final int OWNER = 0700;
-    static final int GROUP = 0070;
 
     private static final int OTHERS = 0007;
     private static final int PERMISSIONS = 07777;
@@ -52,7 +53,7 @@ public record UnixFile(Object identity, int mode, int group, int names) {
         }
     }
 
-    boolean isDirectory() {
+    public boolean isDirectory() {
         return (mode & TYPE) == DIRECTORY;
     }
 
@@ -68,7 +69,7 @@ public record UnixFile(Object identity, int mode, int group, int names) {
      * Returns the permissions of the owner and of a group, and the sticky bit of a directory. A restore gives all files one group, which
      * must not get the permissions of another one.
      */
-    int modeFor(int otherGroup) {
+    public int modeFor(int otherGroup) {
         int ofGroup = otherGroup == group ? mode & GROUP : (mode & OTHERS) << 3;
         return (mode & (isDirectory() ? STICKY | OWNER : OWNER)) | ofGroup;
     }

@@ -1,0 +1,144 @@
+package dev.outrigger.backup.directory;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.outrigger.backup.directory.OpenFiles.Use;
+import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.LongSummaryStatistics;
+
+/**
+ * The directory of one checkpoint, which only the user of the process can enter. Safe for use by many threads.
+ *
+ * <pre>
+ *   work/checkpoint/…   what the engine writes
+ *   work/…              what it writes beside that, as RocksDB does before it renames its copy
+ *   abandoned/…         the former "work", once the backup has given up. A file then has that name
+ * </pre>
+ */
+final class CheckpointDirectory {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    final Path root;
+
+    /** The path that the engine gets. */
+    final Path copy;
+
+    private final Path work;
+    private final Path process;
+    private volatile boolean isAbandoned;
+
+    /** @param ownBytes the length of the files that have no other name */
+    record Usage(long files, long ownBytes, boolean hasLinks) {
+
+        /** Returns a number that rises with each file and each byte. */
+        long size() {
+            return files + ownBytes;
+        }
+    }
+
+    static CheckpointDirectory create(Path temporary, Path process) throws IOException {
+        CheckpointDirectory directory = new CheckpointDirectory(Files.createTempDirectory(temporary, ""), process);
+        try {
+            Files.createDirectory(directory.work);
+        } catch (IOException e) {
+            directory.delete();
+            throw e;
+        }
+        return directory;
+    }
+
+    private CheckpointDirectory(Path root, Path process) {
+        this.root = root;
+        this.work = root.resolve("work");
+        this.copy = work.resolve("checkpoint");
+        this.process = process;
+    }
+
+    /** Opens no file. */
+    Usage measure() {
+        LongSummaryStatistics own = new LongSummaryStatistics();
+        LongSummaryStatistics linked = new LongSummaryStatistics();
+        try {
+            DirectorySnapshot.forEachFile(root, (file, found) -> (isLinked(file) ? linked : own).accept(found.size()));
+        } catch (IOException e) {
+            LOG.debug("The checkpoint in {} cannot be measured", root, e);
+        }
+        return new Usage(own.getCount() + linked.getCount(), own.getSum(), linked.getSum() > 0);
+    }
+
+    private static boolean isLinked(Path file) {
+        try {
+            return UnixFile.read(file).filter(found -> found.names() > 1).isPresent();
+        } catch (IOException e) {
+            return true; // So it is never cut.
+        }
+    }
+
+    /** Takes the path away from an action that still runs, so that it fails when it creates its next file. */
+    synchronized void abandon() {
+        isAbandoned = true;
+        try {
+            Files.move(work, root.resolve("abandoned"), StandardCopyOption.ATOMIC_MOVE);
+            Files.createFile(work);
+        } catch (IOException e) {
+            LOG.debug("The checkpoint in {} cannot be moved away", root, e);
+        }
+    }
+
+    boolean isAbandoned() {
+        return isAbandoned;
+    }
+
+    /**
+     * Deletes the files of an abandoned copy. Those that the action has open for writing stay: deleted, they would grow out of reach.
+     *
+     * @param cuts whether to cut those to a length of zero
+     */
+    synchronized void shrink(boolean cuts) {
+        try {
+            Path real = root.toRealPath();
+            OpenFiles open = OpenFiles.readDescriptors(process, real);
+            // To cut a file that is mapped would crash the process.
+            boolean mayCut = cuts && !OpenFiles.isAnyMapped(process, real);
+            DirectorySnapshot.forEachFile(root, (file, found) -> shrink(file, found, open, mayCut));
+        } catch (IOException e) {
+            LOG.debug("The abandoned checkpoint in {} cannot be read", root, e);
+        }
+    }
+
+    private void shrink(Path file, BasicFileAttributes found, OpenFiles open, boolean mayCut) {
+        Use use = open.of(found.fileKey());
+        try {
+            if (!(use.writes() || use.appends()) || !found.isRegularFile() || isLinked(file)) {
+                if (!file.equals(work)) {
+                    Files.delete(file);
+                }
+            } else if (mayCut) { // It was opened through this directory and has no other name, so it is no live file.
+                try (FileChannel channel = FileChannel.open(file, WRITE, NOFOLLOW_LINKS)) {
+                    channel.truncate(0);
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("The file {} of an abandoned checkpoint cannot be removed", file, e);
+        }
+    }
+
+    /** Only logs a failure, which must not hide why the checkpoint has failed. */
+    synchronized void delete() {
+        try {
+            FileTree.delete(root);
+        } catch (IOException e) {
+            LOG.warn("The checkpoint in {} cannot be deleted. Delete it, or restart the node", root, e);
+        }
+    }
+}

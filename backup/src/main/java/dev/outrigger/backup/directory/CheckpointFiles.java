@@ -1,0 +1,180 @@
+package dev.outrigger.backup.directory;
+
+import static dev.outrigger.backup.internal.host.TableException.quoted;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.outrigger.backup.internal.host.StaleSnapshotException;
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.backup.spi.ShardFile;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.file.internal.FileTree;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Turns what the engine has written into a snapshot. Used by one thread, once. */
+final class CheckpointFiles {
+
+    private final DirectoryTablesBuilder settings;
+    private final LiveTable table;
+    private final CheckpointDirectory directory;
+    private final LiveSurvey live;
+    private final CheckpointLinks links;
+    private final List<String> warnings = new ArrayList<>();
+    private final List<HardLinks.Candidate> linkedFiles = new ArrayList<>();
+
+    /** @param copiesAll whether the last snapshot was stale */
+    CheckpointFiles(
+            DirectoryTablesBuilder settings,
+            LiveTable table,
+            CheckpointDirectory directory,
+            LiveSurvey live,
+            FileCopier copier,
+            boolean copiesAll) {
+        this.settings = settings;
+        this.table = table;
+        this.directory = directory;
+        this.live = live;
+        this.links = new CheckpointLinks(settings, table, directory, copier, copiesAll);
+    }
+
+    /** Makes the copy what a restore will bring back, and safe for the fingerprint to open. */
+    void prepare() throws IOException {
+        Listing listing = read();
+        for (Path excluded : listing.excludedPaths) {
+            FileTree.delete(excluded);
+        }
+        if (!listing.excludedNames.isEmpty()) {
+            warnings.add("excluded from table " + table.name + ": " + listing.excludedNames);
+        }
+        boolean hasOwnLinks = table.openSnapshots.get() > 0;
+        List<LiveFile> linked = new ArrayList<>();
+        for (Entry entry : listing.files) {
+            UnixFile unix = entry.unix().filter(found -> found.names() > 1).orElse(null);
+            if (unix != null) {
+                LiveFile file = LiveFile.of(entry.name(), entry.attributes(), true);
+                linked.add(file);
+                if (file.bytes() > 0) {
+                    linkedFiles.add(new HardLinks.Candidate(file.name(), unix.identity(), file.bytes()));
+                }
+                if (!live.hasFile(unix.identity()) || (unix.names() > 2 && !hasOwnLinks)) {
+                    table.hasAliases = true; // The engine may have locked it under a name outside the table.
+                }
+            }
+        }
+        links.secure(linked);
+    }
+
+    /** Lists the files only now, since a fingerprint that opens the copy with the engine may have changed them. */
+    DirectorySnapshot list(Optional<String> fingerprint) throws IOException {
+        Listing listing = read();
+        List<ShardFile> files = new ArrayList<>();
+        for (Entry entry : listing.files) {
+            files.add(shardFile(entry));
+        }
+        TableDescription description = listing.modes.describe(table.name, listing.emptyDirectories, warnings::add);
+        return new DirectorySnapshot(table, directory.root, description, files, linkedFiles, fingerprint, warnings);
+    }
+
+    private ShardFile shardFile(Entry entry) throws StaleSnapshotException {
+        Optional<CheckpointLinks.Link> link = links.find(entry.name(), entry.attributes());
+        LiveFile file = link.map(CheckpointLinks.Link::file)
+                .orElseGet(() -> LiveFile.of(entry.name(), entry.attributes(), false));
+        if (file.bytes() == 0) { // It may be a lock file. To open and close it would release the lock.
+            return new ShardFile(file.name(), 0, InputStream::nullInputStream);
+        }
+        // Local variables, so that the files of an open snapshot do not keep this object.
+        OptionalLong ends = link.isPresent() ? OptionalLong.of(link.get().ends()) : OptionalLong.empty();
+        LiveTable owner = table;
+        Path copy = directory.copy;
+        return new ShardFile(
+                file.name(), file.bytes(), () -> new SnapshotInputStream(owner, file, copy.resolve(file.name()), ends));
+    }
+
+    private Listing read() throws IOException {
+        if (Files.notExists(directory.copy, NOFOLLOW_LINKS)) {
+            throw nothing("nothing");
+        }
+        if (!Files.isDirectory(directory.copy, NOFOLLOW_LINKS)) {
+            throw nothing("a file or a symbolic link instead of a directory");
+        }
+        Listing listing = new Listing();
+        listing.walk();
+        if (listing.files.isEmpty()) {
+            throw nothing(listing.excludedNames.isEmpty() ? "no file" : "only excluded files");
+        }
+        if (live.bytes() > 0
+                && listing.files.stream().allMatch(entry -> entry.attributes().size() == 0)) {
+            throw nothing("only empty files");
+        }
+        return listing;
+    }
+
+    private static TableException nothing(String written) {
+        return new TableException("The checkpoint action has written " + written
+                + ". It must create the directory that it gets, and write the files of the table into it before it returns");
+    }
+
+    /** @param unix empty if the file system has no modes */
+    private record Entry(String name, BasicFileAttributes attributes, Optional<UnixFile> unix) {}
+
+    private final class Listing extends TableVisitor {
+
+        final List<Entry> files = new ArrayList<>();
+        final List<Path> excludedPaths = new ArrayList<>();
+        final SnapshotModes modes = new SnapshotModes();
+
+        Listing() {
+            super(directory.copy, settings);
+        }
+
+        @Override
+        void enter(String name, Path path) throws IOException {
+            unixOf(name, path)
+                    .ifPresent(found -> modes.addDirectory(
+                            name, live.modelOf(name, found), live.directory().orElseThrow()));
+        }
+
+        @Override
+        void visit(String name, Path path, BasicFileAttributes attributes) throws IOException {
+            requireStorable(name, path, attributes);
+            Optional<UnixFile> unix = unixOf(name, path);
+            unix.ifPresent(found -> modes.addFile(
+                    name, live.modelOf(name, found), live.directory().orElseThrow()));
+            files.add(new Entry(name, attributes, unix));
+        }
+
+        @Override
+        void skip(Path path) {
+            excludedPaths.add(path);
+        }
+
+        private Optional<UnixFile> unixOf(String name, Path path) throws IOException {
+            try {
+                return UnixFile.read(path);
+            } catch (IOException e) {
+                throw unreadable(name, e);
+            }
+        }
+
+        @Override
+        void failed(String name, IOException failure) throws IOException {
+            throw unreadable(name, failure);
+        }
+
+        private TableException unreadable(String name, IOException failure) {
+            return new TableException(
+                    "The file " + quoted(name.isEmpty() ? "." : name) + " of the checkpoint cannot be read: "
+                            + TableException.reasonOf(failure)
+                            + ". The action must leave a complete copy that the process may read",
+                    failure);
+        }
+    }
+}

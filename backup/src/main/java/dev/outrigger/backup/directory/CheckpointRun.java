@@ -1,0 +1,248 @@
+package dev.outrigger.backup.directory;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One checkpoint of a table. The host is called on a thread of its own, while the backup's thread watches the time and the free space.
+ *
+ * <p>The backup may abandon that thread, but never interrupts it: an interrupt closes the file channels of the engine, and releases their
+ * locks. A cleaner then keeps the copy small until the thread ends. Safe for use by many threads.
+ */
+final class CheckpointRun {
+
+    static final long POLL_MILLIS = 10;
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** To measure the copy visits all its files, so that is done only this often within the timeout. */
+    private static final int MEASUREMENTS = 10;
+
+    private final DirectoryTablesBuilder settings;
+    private final LiveTable table;
+    private final Path temporary;
+    private final CheckpointSpace space;
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+
+    /** Set once. If the backup sets it, the checkpoint is abandoned. */
+    private final AtomicReference<@Nullable Outcome> outcome = new AtomicReference<>();
+
+    private volatile Step step = Step.ACTION;
+    private volatile boolean hangs;
+    private volatile boolean isStopped;
+    private volatile boolean isEnded;
+
+    private enum Step {
+        ACTION,
+        FILES,
+        FINGERPRINT
+    }
+
+    @FunctionalInterface
+    private interface Outcome {
+
+        DirectorySnapshot get() throws Exception;
+    }
+
+    CheckpointRun(DirectoryTablesBuilder settings, LiveTable table, Path temporary, CheckpointSpace space) {
+        this.settings = settings;
+        this.table = table;
+        this.temporary = temporary;
+        this.space = space;
+    }
+
+    /** Called once, by the thread of the backup. */
+    DirectorySnapshot take() throws Exception {
+        boolean copiesAll = table.isStale.getAndSet(false);
+        LiveSurvey live = new LiveSurvey(table.directory, settings);
+        live.read();
+        FileCopier copier = new FileCopier(settings.volume.apply(temporary));
+        space.begin(copier, live.bytes());
+        CheckpointDirectory directory = CheckpointDirectory.create(temporary, settings.process);
+        CheckpointFiles files = new CheckpointFiles(settings, table, directory, live, copier, copiesAll);
+        Thread worker;
+        try {
+            worker = start("outrigger-checkpoint", () -> work(directory, () -> write(directory, live, files)));
+        } catch (OutOfMemoryError e) { // The system has no thread left.
+            directory.delete();
+            throw e;
+        }
+        try {
+            watch(worker, directory);
+        } catch (Exception | Error e) {
+            if (outcome.compareAndSet(null, failure(e))) {
+                directory.abandon();
+                start("outrigger-checkpoint-cleaner", () -> clean(worker, directory, copier));
+                throw e;
+            }
+            if (e instanceof InterruptedException) { // The worker was faster, and the caller must close its snapshot.
+                Thread.currentThread().interrupt();
+            }
+        }
+        return requireNonNull(outcome.get()).get();
+    }
+
+    private Thread start(String name, Runnable task) {
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.start();
+        threads.add(thread);
+        return thread;
+    }
+
+    private void work(CheckpointDirectory directory, Callable<DirectorySnapshot> writing) {
+        try {
+            DirectorySnapshot snapshot = writing.call();
+            table.openSnapshots.incrementAndGet();
+            if (outcome.compareAndSet(null, () -> snapshot)) {
+                return;
+            }
+            table.openSnapshots.decrementAndGet();
+        } catch (Exception | Error e) {
+            if (!outcome.compareAndSet(null, failure(e))) {
+                LOG.info("The abandoned checkpoint of table {} has ended", table.name);
+                LOG.debug("The abandoned checkpoint of table {} has failed", table.name, e);
+            }
+        }
+        try {
+            table.guard.release();
+        } catch (IOException e) {
+            LOG.debug("The files of table {} are closed later", table.name, e);
+        }
+        directory.delete();
+    }
+
+    private static Outcome failure(Throwable failure) {
+        return () -> {
+            if (failure instanceof Error e) {
+                throw e;
+            }
+            throw (Exception) failure;
+        };
+    }
+
+    private DirectorySnapshot write(CheckpointDirectory directory, LiveSurvey live, CheckpointFiles files)
+            throws IOException {
+        try {
+            callHost("checkpoint action", () -> {
+                settings.checkpoint.orElseThrow().write(table.name, directory.copy);
+                return true;
+            });
+        } finally {
+            space.requireReserve(directory); // A full volume is the better reason for a failure.
+        }
+        space.measure(directory);
+        live.read();
+        enter(Step.FILES);
+        files.prepare();
+        enter(Step.FINGERPRINT);
+        Optional<String> fingerprint = callHost("fingerprint", () -> settings.fingerprintOf(directory.copy));
+        enter(Step.FILES);
+        return files.list(fingerprint);
+    }
+
+    /** Whatever the host throws is a failure of this table, even if it looks like an interrupt of the backup. */
+    private static <T> T callHost(String what, Callable<T> call) throws TableException {
+        try {
+            return call.call();
+        } catch (Exception | Error e) {
+            throw new TableException("The " + what + " has failed. Repair the cause that the log names", e);
+        } finally {
+            Thread.interrupted(); // The host may have set the flag, and no file could be copied then.
+        }
+    }
+
+    private void enter(Step next) throws TableException {
+        step = next;
+        if (outcome.get() != null) {
+            throw new TableException("The backup has abandoned the checkpoint");
+        }
+    }
+
+    private void watch(Thread worker, CheckpointDirectory directory) throws InterruptedException, TableException {
+        long timeout = settings.checkpointTimeout.toNanos();
+        long progressed = settings.nanoTime.getAsLong();
+        long measured = progressed;
+        long largest = 0;
+        Step seen = Step.ACTION;
+        for (worker.join(POLL_MILLIS); worker.isAlive(); worker.join(POLL_MILLIS)) {
+            if (isStopped) {
+                throw new TableException("DirectoryTables was closed during the checkpoint. Back the table up again");
+            }
+            space.requireReserve(directory);
+            long now = settings.nanoTime.getAsLong();
+            if (now - measured >= timeout / MEASUREMENTS) {
+                measured = now;
+                long size = directory.measure().size();
+                Step current = step;
+                if (size > largest || current != seen) {
+                    largest = Math.max(largest, size);
+                    seen = current;
+                    progressed = now;
+                } else if (now - progressed >= timeout) {
+                    hangs = true;
+                    throw timedOut(current);
+                }
+            }
+        }
+    }
+
+    private TableException timedOut(Step current) {
+        String what =
+                switch (current) {
+                    case ACTION -> "The checkpoint action has neither returned nor added to its copy";
+                    case FILES -> "The files of the checkpoint could not be read";
+                    case FINGERPRINT -> "The fingerprint of the checkpoint has not returned";
+                };
+        return new TableException(what + " within " + settings.checkpointTimeout.toSeconds()
+                + " s. If it hangs, restart the node. If it needs more time, raise checkpointTimeout");
+    }
+
+    private void clean(Thread worker, CheckpointDirectory directory, FileCopier copier) {
+        try {
+            directory.shrink(copier.allowedBytes() == 0);
+            for (worker.join(POLL_MILLIS); worker.isAlive() && !isStopped; worker.join(POLL_MILLIS)) {
+                if (copier.allowedBytes() == 0 && directory.measure().ownBytes() > 0) {
+                    directory.shrink(true);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Says that the backup no longer waits for this checkpoint. */
+    void end() {
+        isEnded = true;
+    }
+
+    /** Makes the backup and the cleaner give up. Returns the threads that may still run. */
+    List<Thread> stop() {
+        isStopped = true;
+        return List.copyOf(threads);
+    }
+
+    boolean isOver() {
+        return isEnded && threads.stream().noneMatch(Thread::isAlive);
+    }
+
+    /** Tells whether the timeout has run out. */
+    boolean hangs() {
+        return hangs;
+    }
+
+    /** Tells whether the live table may still be read, unless this checkpoint is over. */
+    boolean usesTable() {
+        return step == Step.ACTION;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.outrigger.backup.directory;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.TableSnapshot;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Takes the snapshots that the engine writes itself. A table has at most one checkpoint at a time, and none while a restore replaces it.
+ *
+ * <p>The host is never called under the lock of this object. Safe for use by many threads.
+ */
+final class Checkpoints {
+
+    /** How long a restore waits for a checkpoint of its table, and the reverse. Other jobs wait too meanwhile. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+    private final DirectoryTablesBuilder settings;
+    private final Predicate<TableName> isRejected;
+
+    // Guarded by this.
+    private final Map<TableName, CheckpointRun> runs = new HashMap<>();
+    private final Map<TableName, CheckpointSpace> spaces = new HashMap<>();
+    private final List<TableName> restoring = new ArrayList<>();
+
+    /** @param isRejected tells whether the directory of a table has the files of a restore that has failed */
+    Checkpoints(DirectoryTablesBuilder settings, Predicate<TableName> isRejected) {
+        this.settings = settings;
+        this.isRejected = isRejected;
+    }
+
+    /**
+     * Returns the snapshot of a table; empty if its directory is gone.
+     *
+     * @param temporary a directory on the file system of the table
+     */
+    Optional<TableSnapshot> take(LiveTable table, Path temporary) throws Exception {
+        CheckpointRun run = register(table, temporary);
+        try {
+            requireOpen(table);
+            if (Files.notExists(table.directory, NOFOLLOW_LINKS)) {
+                return Optional.empty();
+            }
+            SnapshotGroup.requireDirectory(table);
+            return Optional.of(run.take());
+        } finally {
+            run.end();
+        }
+    }
+
+    private synchronized CheckpointRun register(LiveTable table, Path temporary)
+            throws InterruptedException, TableException {
+        if (!await(() -> !restoring.contains(table.name))) {
+            throw new TableException("A restore is replacing the table. Back it up again when the restore has ended");
+        }
+        // The action of a canceled backup may be about to return.
+        if (!await(() -> !isRunning(table.name) || runs.get(table.name).hangs())
+                || isRunning(table.name)
+                || restoring.contains(table.name)) {
+            throw new TableException("The checkpoint of an earlier backup has not returned, so no other one is begun."
+                    + " If it hangs, restart the node");
+        }
+        CheckpointSpace space = spaces.computeIfAbsent(table.name, name -> new CheckpointSpace());
+        CheckpointRun run = new CheckpointRun(settings, table, temporary, space);
+        runs.put(table.name, run);
+        return run;
+    }
+
+    private boolean isRunning(TableName table) {
+        runs.values().removeIf(CheckpointRun::isOver);
+        return runs.containsKey(table);
+    }
+
+    /** Files that the host cannot open must not become a good backup, which would displace older ones. */
+    private void requireOpen(LiveTable table) throws TableException {
+        Optional<String> closed = table.reopening.reasonOf(table.name);
+        if (closed.isPresent()) {
+            throw new TableException(closed.get());
+        }
+        if (isRejected.test(table.name)) {
+            throw new TableException(
+                    "The table has the files of a restore that has failed. Repair the cause that the log names");
+        }
+    }
+
+    /** Lets no checkpoint of a table begin until {@link #resume}, and waits for one that runs. */
+    synchronized void suspend(TableName table) throws InterruptedException, TableException {
+        restoring.add(table);
+        boolean isFree = false;
+        try {
+            isFree = await(() -> !isRunning(table) || !runs.get(table).usesTable());
+        } finally {
+            if (!isFree) {
+                resume(table);
+            }
+        }
+        if (!isFree) {
+            throw new TableException("The checkpoint action is still reading table " + table
+                    + ", so the table was not replaced. Restore it again when the action has returned."
+                    + " If it hangs, restart the node");
+        }
+    }
+
+    synchronized void resume(TableName table) {
+        restoring.remove(table);
+    }
+
+    /** Returns false if the condition is not met in time. */
+    private boolean await(BooleanSupplier condition) throws InterruptedException {
+        long begin = settings.nanoTime.getAsLong();
+        while (!condition.getAsBoolean()) {
+            if (settings.nanoTime.getAsLong() - begin >= MAX_WAIT.toNanos()) {
+                return false;
+            }
+            wait(CheckpointRun.POLL_MILLIS);
+        }
+        return true;
+    }
+
+    /** Gives up the checkpoints that run, and waits a little for their actions. */
+    void stop() {
+        List<CheckpointRun> running;
+        synchronized (this) {
+            running = List.copyOf(runs.values());
+        }
+        Interrupts.join(running.stream().flatMap(run -> run.stop().stream()).toList(), STOP_TIMEOUT);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.outrigger.backup.directory;
+
+import dev.outrigger.backup.internal.host.DirectorySchema;
+import dev.outrigger.backup.internal.host.TableModes;
+import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableName;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Records the modes of a snapshot in the description of its table. Used by one thread, once. */
+final class SnapshotModes {
+
+    private final TableModes.Recorder files = new TableModes.Recorder();
+    private final TableModes.Recorder directories = new TableModes.Recorder();
+
+    /** @param table the directory of the live table */
+    void addDirectory(String name, UnixFile directory, UnixFile table) {
+        directories.add(name, directory, table);
+    }
+
+    /** @param table the directory of the live table */
+    void addFile(String name, UnixFile file, UnixFile table) {
+        files.add(name, file, table);
+    }
+
+    TableDescription describe(TableName name, List<String> emptyDirectories, Consumer<String> warnings) {
+        FileNames omitted = new FileNames();
+        TableDescription description = DirectorySchema.describe(emptyDirectories, files, directories, omitted::add);
+        if (!omitted.isEmpty()) {
+            warnings.accept("table " + name + " has too many empty directories, and is without " + omitted);
+        }
+        if (!files.isExact() || !directories.isExact()) {
+            warnings.accept("table " + name + " has too many files with different modes to record them all."
+                    + " A restore may give their group fewer permissions, and their owner more."
+                    + " To avoid that, give most files the same mode");
+        }
+        return description;
+    }
+}
