@@ -1,19 +1,17 @@
 package dev.outrigger.backup.directory;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import dev.outrigger.backup.directory.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.UnixFile;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.log.Log;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LongSummaryStatistics;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The directory of one checkpoint, which only the user of the process can enter. Safe for use by many threads.
@@ -100,37 +98,44 @@ final class CheckpointDirectory {
     }
 
     /**
-     * Deletes the files of an abandoned copy. Those that the action has open for writing stay: deleted, they would grow out of reach.
+     * Deletes the files of an abandoned copy. Those that the action has open for writing are cut to a length of zero instead: deleted, they
+     * would grow out of reach.
      *
-     * @param cuts whether to cut those to a length of zero
+     * @return how many bytes could not be removed
      */
-    synchronized void shrink(boolean cuts) {
+    synchronized long shrink() {
+        AtomicLong remaining = new AtomicLong();
         try {
             Path real = root.toRealPath();
             OpenFiles open = OpenFiles.readDescriptors(process, real);
             // To cut a file that is mapped would crash the process.
-            boolean mayCut = cuts && !OpenFiles.isAnyMapped(process, real);
-            DirectorySnapshot.forEachFile(root, (file, found) -> shrink(file, found, open, mayCut));
+            boolean mayCut = !OpenFiles.isAnyMapped(process, real);
+            DirectorySnapshot.forEachFile(root, (file, found) -> remaining.addAndGet(shrink(file, found, open, mayCut)));
         } catch (IOException e) {
             LOG.debug("The abandoned checkpoint in {} cannot be read", root, e);
         }
+        return remaining.get();
     }
 
-    private void shrink(Path file, BasicFileAttributes found, OpenFiles open, boolean mayCut) {
+    private long shrink(Path file, BasicFileAttributes found, OpenFiles open, boolean mayCut) {
         Use use = open.of(found.fileKey());
         try {
             if (!(use.writes() || use.appends()) || !found.isRegularFile() || isLinked(file)) {
                 if (!file.equals(work)) {
                     Files.delete(file);
                 }
-            } else if (mayCut) { // It was opened through this directory and has no other name, so it is no live file.
-                try (FileChannel channel = FileChannel.open(file, WRITE, NOFOLLOW_LINKS)) {
-                    channel.truncate(0);
+                return 0;
+            }
+            if (mayCut) { // It was opened through this directory and has no other name, so it is no live file.
+                try (RandomAccessFile written = new RandomAccessFile(file.toString(), "rw")) {
+                    written.setLength(0);
                 }
+                return 0;
             }
         } catch (IOException e) {
             LOG.debug("The file {} of an abandoned checkpoint cannot be removed", file, e);
         }
+        return found.size();
     }
 
     /** Only logs a failure, which must not hide why the checkpoint has failed. */

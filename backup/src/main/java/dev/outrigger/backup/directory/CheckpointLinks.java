@@ -147,7 +147,10 @@ final class CheckpointLinks {
         try {
             return reading.from(in);
         } finally {
-            table.guard.closeLater(in, table, file);
+            // The engine may be about to lock a file that it has open for writing, unless it only appends.
+            boolean grows = settings.appendOnly.test(file.name());
+            table.guard.closeLater(
+                    in, table, new LiveFile(file.name(), file.identity(), file.bytes(), file.modified(), grows));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.context.CurrentJob;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -70,19 +71,21 @@ final class CheckpointRun {
         space.begin(copier, live.bytes());
         CheckpointDirectory directory = CheckpointDirectory.create(temporary, settings.process);
         CheckpointFiles files = new CheckpointFiles(settings, table, directory, live, copier, copiesAll);
+        long begin = settings.nanoTime.getAsLong();
         Thread worker;
         try {
-            worker = start("outrigger-checkpoint", () -> work(directory, () -> write(directory, live, files)));
+            worker = start(new Thread(() -> work(directory, () -> write(directory, live, files)), "outrigger-checkpoint"));
         } catch (OutOfMemoryError e) { // The system has no thread left.
             directory.delete();
             throw e;
         }
         try {
-            watch(worker, directory);
+            watch(worker, directory, begin);
         } catch (Exception | Error e) {
             if (outcome.compareAndSet(null, failure(e))) {
                 directory.abandon();
-                start("outrigger-checkpoint-cleaner", () -> clean(worker, directory, copier));
+                directory.shrink(); // At once, since the next table needs the space.
+                start(new Thread(() -> clean(worker, directory), "outrigger-checkpoint-cleaner"));
                 throw e;
             }
             if (e instanceof InterruptedException) { // The worker was faster, and the caller must close its snapshot.
@@ -92,8 +95,7 @@ final class CheckpointRun {
         return requireNonNull(outcome.get()).get();
     }
 
-    private Thread start(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
+    private Thread start(Thread thread) {
         thread.setDaemon(true);
         thread.start();
         threads.add(thread);
@@ -169,13 +171,14 @@ final class CheckpointRun {
         }
     }
 
-    private void watch(Thread worker, CheckpointDirectory directory) throws InterruptedException, TableException {
+    private void watch(Thread worker, CheckpointDirectory directory, long begin) throws InterruptedException, TableException {
         long timeout = settings.checkpointTimeout.toNanos();
-        long progressed = settings.nanoTime.getAsLong();
-        long measured = progressed;
+        long progressed = begin;
+        long measured = begin;
         long largest = 0;
         Step seen = Step.ACTION;
         for (worker.join(POLL_MILLIS); worker.isAlive(); worker.join(POLL_MILLIS)) {
+            CurrentJob.throwIfStopped();
             if (isStopped) {
                 throw new TableException("DirectoryTables was closed during the checkpoint. Back the table up again");
             }
@@ -208,13 +211,13 @@ final class CheckpointRun {
                 + " s. If it hangs, restart the node. If it needs more time, raise checkpointTimeout");
     }
 
-    private void clean(Thread worker, CheckpointDirectory directory, FileCopier copier) {
+    private void clean(Thread worker, CheckpointDirectory directory) {
         try {
-            directory.shrink(copier.allowedBytes() == 0);
+            long remaining = 0;
             for (worker.join(POLL_MILLIS); worker.isAlive() && !isStopped; worker.join(POLL_MILLIS)) {
-                if (copier.allowedBytes() == 0 && directory.measure().ownBytes() > 0) {
-                    directory.shrink(true);
-                }
+                long bytes = directory.measure().ownBytes();
+                // Bytes that cannot be removed must not cause a look at all open files each time.
+                remaining = bytes > remaining ? directory.shrink() : bytes;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.context.CurrentJob;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
@@ -59,30 +60,35 @@ final class Checkpoints {
             return Optional.of(run.take());
         } finally {
             run.end();
+            forgetEnded();
         }
     }
 
     private synchronized CheckpointRun register(LiveTable table, Path temporary)
             throws InterruptedException, TableException {
-        if (!await(() -> !restoring.contains(table.name))) {
-            throw new TableException("A restore is replacing the table. Back it up again when the restore has ended");
-        }
+        TableName name = table.name;
         // The action of a canceled backup may be about to return.
-        if (!await(() -> !isRunning(table.name) || runs.get(table.name).hangs())
-                || isRunning(table.name)
-                || restoring.contains(table.name)) {
+        await(() -> !restoring.contains(name) && runOf(name).filter(run -> !run.hangs()).isEmpty());
+        if (runOf(name).isPresent()) {
             throw new TableException("The checkpoint of an earlier backup has not returned, so no other one is begun."
                     + " If it hangs, restart the node");
         }
-        CheckpointSpace space = spaces.computeIfAbsent(table.name, name -> new CheckpointSpace());
+        if (restoring.contains(name)) {
+            throw new TableException("A restore is replacing the table. Back it up again when the restore has ended");
+        }
+        CheckpointSpace space = spaces.computeIfAbsent(name, first -> new CheckpointSpace());
         CheckpointRun run = new CheckpointRun(settings, table, temporary, space);
-        runs.put(table.name, run);
+        runs.put(name, run);
         return run;
     }
 
-    private boolean isRunning(TableName table) {
+    private Optional<CheckpointRun> runOf(TableName table) {
+        forgetEnded();
+        return Optional.ofNullable(runs.get(table));
+    }
+
+    private synchronized void forgetEnded() {
         runs.values().removeIf(CheckpointRun::isOver);
-        return runs.containsKey(table);
     }
 
     /** Files that the host cannot open must not become a good backup, which would displace older ones. */
@@ -102,7 +108,7 @@ final class Checkpoints {
         restoring.add(table);
         boolean isFree = false;
         try {
-            isFree = await(() -> !isRunning(table) || !runs.get(table).usesTable());
+            isFree = await(() -> runOf(table).filter(CheckpointRun::usesTable).isEmpty());
         } finally {
             if (!isFree) {
                 resume(table);
@@ -126,6 +132,7 @@ final class Checkpoints {
             if (settings.nanoTime.getAsLong() - begin >= MAX_WAIT.toNanos()) {
                 return false;
             }
+            CurrentJob.throwIfStopped();
             wait(CheckpointRun.POLL_MILLIS);
         }
         return true;

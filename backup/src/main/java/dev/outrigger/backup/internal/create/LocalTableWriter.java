@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.CurrentJob;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.BackupSnapshots.OpenTable;
 import dev.outrigger.backup.internal.host.TableLayout;
@@ -44,7 +45,8 @@ public final class LocalTableWriter implements TableWriter {
     /** Writes the shards that an earlier attempt in this process has not written from the same snapshot. */
     @Override
     public ManifestTable write(TableName table, AttemptContext attempt) throws Exception {
-        Optional<OpenTable> open = attempt.snapshots().open(table, attempt.context());
+        Optional<OpenTable> open =
+                CurrentJob.call(attempt.control(), () -> attempt.snapshots().open(table, attempt.context()));
         if (open.isEmpty()) {
             return ManifestTable.failed(table, "there is no such table");
         }
