@@ -67,6 +67,18 @@ public final class TypedValues {
         return Arrays.stream(constants).filter(each -> is(name, each.name())).findFirst();
     }
 
+    /**
+     * Reads {@code true} or {@code false}, in any case.
+     *
+     * @throws IllegalArgumentException for other text
+     */
+    public static boolean flag(String text) {
+        if (!is(text, "true") && !is(text, "false")) {
+            throw new IllegalArgumentException("neither true nor false");
+        }
+        return is(text, "true");
+    }
+
     /** Tells whether the text is this word in any case. */
     public static boolean is(String text, String word) {
         // Not equalsIgnoreCase, for which a dotless i is an i.

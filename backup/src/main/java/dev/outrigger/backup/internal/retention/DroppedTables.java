@@ -75,6 +75,18 @@ public final class DroppedTables {
     static DroppedTables read(
             BackupContext context, BackupRepository repository, WriterName writer, Predicate<DroppedTableName> wanted)
             throws IOException {
+        return read(Math.min(PARALLEL_READS, context.parallelShards()), repository, writer, wanted);
+    }
+
+    /** Returns the tables of each backup of a writer that were dropped on purpose, for a reader that is no node. */
+    public static Map<BackupId, Set<TableName>> declared(BackupRepository repository, WriterName writer)
+            throws IOException {
+        return read(PARALLEL_READS, repository, writer, any -> true).copies;
+    }
+
+    private static DroppedTables read(
+            int threads, BackupRepository repository, WriterName writer, Predicate<DroppedTableName> wanted)
+            throws IOException {
         List<Callable<Optional<Declaration>>> work = new ArrayList<>();
         for (DroppedTableName name :
                 list(repository, writer).stream().filter(wanted).toList()) {
@@ -82,7 +94,7 @@ public final class DroppedTables {
         }
         return new DroppedTables(
                 repository,
-                new ShardThreads("list", Math.min(PARALLEL_READS, context.parallelShards()))
+                new ShardThreads("list", threads)
                         .runIo(work).stream().flatMap(Optional::stream).toList());
     }
 

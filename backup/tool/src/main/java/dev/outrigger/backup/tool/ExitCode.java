@@ -14,6 +14,7 @@ enum ExitCode {
     TARGET(7, "The target directory or the output cannot be written."),
     NEWER_FORMAT(8, "A later version is needed to read the backup."),
     KEY_MISSING(9, "The backup is encrypted, and no identity file has a key for it."),
+    NEEDS_ID(10, "The newest backup may be the wrong one to restore. Give an id."),
     /** What a shell reports for a program that SIGPIPE has ended. */
     CLOSED_PIPE(141, "The reader of the output has ended.");
 
