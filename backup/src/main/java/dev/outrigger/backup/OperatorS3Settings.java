@@ -41,10 +41,7 @@ record OperatorS3Settings(Settings settings) {
 
     /** Reads {@code true} or {@code false}, in any case. */
     static boolean flag(String word) {
-        if (!TypedValues.is(word, "true") && !TypedValues.is(word, "false")) {
-            throw new IllegalArgumentException("neither true nor false");
-        }
-        return TypedValues.is(word, "true");
+        return TypedValues.flag(word);
     }
 
     private record Field(Setting setting, Optional<?> ofCode, Consumer<String> setter) {}
