@@ -172,7 +172,7 @@ public final class BackupTool {
             output.fields(fields -> fields.field("location", location.toString()));
             try (ReadOnlyStores stores = new ReadOnlyStores(
                     Optional.ofNullable(endpoint), Optional.ofNullable(region), invocation.variables())) {
-                OpenLocation at = new OpenLocation(stores, location, keys.signingKeys(), keys.identities(), output);
+                OpenLocation at = new OpenLocation(stores, location, keys, output);
                 at.requireExists();
                 command.run(at, output, invocation);
             }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * All that the tool gets from its process.
@@ -45,6 +46,16 @@ record Invocation(
                 new FileOutputStream(FileDescriptor.out),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8),
                 !"dumb".equals(System.getenv("TERM")) && errorsGoToTerminal());
+    }
+
+    /** Returns a command of the tool as a shell needs it. */
+    static String commandLine(List<String> arguments) {
+        return BackupTool.NAME + " "
+                + arguments.stream().map(Invocation::quoted).collect(Collectors.joining(" "));
+    }
+
+    private static String quoted(String argument) {
+        return argument.matches("[\\w%+,./:=@-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 
     private static List<String> recover(List<String> arguments) {

@@ -3,18 +3,39 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.encryption.Identities;
 import dev.outrigger.backup.internal.encryption.KeyFile;
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.settings.Setting;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
-/** The keys that the arguments name: in files, in pipes or on the standard input. */
-record KeyArguments(List<SigningKeyFile> signingKeys, Identities identities) {
+/** The keys that the arguments or a node's variables name: in files, in pipes or on the standard input. */
+record KeyArguments(Signing signing, Decrypting decrypting) {
 
     static final String SIGNING_KEY = "--signing-key-file";
     static final String IDENTITY = "--identity-file";
 
     private static final String STANDARD_INPUT = "-";
+    private static final String NOT_GIVEN = "not given";
+
+    /**
+     * The keys that check signatures.
+     *
+     * @param source the option or variable that gives them, or could
+     * @param remedyForUnsigned what to do so that a backup without a signature is read
+     */
+    record Signing(List<SigningKeyFile> keys, boolean acceptsUnsigned, String source, String remedyForUnsigned) {}
+
+    /**
+     * The private keys.
+     *
+     * @param source the option or variable that gives them, or could
+     * @param absence why there are none, if so
+     */
+    record Decrypting(Identities identities, String source, String absence) {}
 
     /** Comes before the arguments are parsed, since other errors repeat them. */
     static void refuseKeysAmong(List<String> arguments) {
@@ -26,6 +47,15 @@ record KeyArguments(List<SigningKeyFile> signingKeys, Identities identities) {
     }
 
     static KeyArguments read(Collection<String> signingFiles, Collection<String> identityFiles, Invocation invocation) {
+        return read(signingFiles, identityFiles, NodeVariables.NONE, invocation);
+    }
+
+    /** An option replaces all variables for its kind of key, so that nothing but the named keys is trusted. */
+    static KeyArguments read(
+            Collection<String> signingFiles,
+            Collection<String> identityFiles,
+            NodeVariables variables,
+            Invocation invocation) {
         if (signingFiles.contains(STANDARD_INPUT) && identityFiles.contains(STANDARD_INPUT)) {
             throw new ToolException(
                     ExitCode.USAGE,
@@ -34,15 +64,58 @@ record KeyArguments(List<SigningKeyFile> signingKeys, Identities identities) {
         }
         try {
             return new KeyArguments(
-                    contents(SIGNING_KEY, signingFiles, invocation).stream()
-                            .map(SigningKeyFile::new)
-                            .toList(),
-                    Identities.parse(contents(IDENTITY, identityFiles, invocation).stream()
-                            .map(KeyFile.Content::text)
-                            .toList()));
+                    signingFiles.isEmpty()
+                            ? signingOf(variables, invocation.directory())
+                            : signingOf(contents(SIGNING_KEY, signingFiles, invocation)),
+                    identityFiles.isEmpty()
+                            ? decryptingOf(variables, invocation.directory())
+                            : new Decrypting(parse(contents(IDENTITY, identityFiles, invocation)), IDENTITY, NOT_GIVEN));
         } catch (IOException | UnusableFileException e) {
             throw new ToolException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
+    }
+
+    Identities identities() {
+        return decrypting.identities();
+    }
+
+    private static Signing signingOf(List<KeyFile.Content> files) {
+        List<SigningKeyFile> keys = new ArrayList<>();
+        files.forEach(file -> keys.add(new SigningKeyFile(name("the key", keys.size(), files.size()), file)));
+        return new Signing(keys, false, SIGNING_KEY, "leave out " + SIGNING_KEY);
+    }
+
+    private static Signing signingOf(NodeVariables variables, Path directory) throws IOException {
+        List<SigningKeyFile> keys = new ArrayList<>();
+        for (KeyFile file : variables.signingKeyFiles(directory)) {
+            keys.add(new SigningKeyFile("the key in " + TypedPaths.show(file.path()), file.read()));
+        }
+        return new Signing(
+                keys,
+                variables.acceptsUnsigned(),
+                keys.isEmpty()
+                        ? variables.optionOrVariable(SIGNING_KEY, Setting.BACKUP_SIGNING_KEY_FILE)
+                        : NodeVariables.name(Setting.BACKUP_SIGNING_KEY_FILE),
+                "set " + NodeVariables.name(Setting.BACKUP_ACCEPT_UNSIGNED) + "=true");
+    }
+
+    /** A node starts without the file too, so that the private key can stay offline until a restore needs it. */
+    private static Decrypting decryptingOf(NodeVariables variables, Path directory) throws IOException {
+        Optional<KeyFile> file = variables.identityFile(directory);
+        if (file.isEmpty()) {
+            return new Decrypting(
+                    Identities.NONE, variables.optionOrVariable(IDENTITY, Setting.BACKUP_IDENTITY_FILE), NOT_GIVEN);
+        }
+        String source = NodeVariables.name(Setting.BACKUP_IDENTITY_FILE);
+        try {
+            return new Decrypting(parse(List.of(file.get().read())), source, NOT_GIVEN);
+        } catch (FileNotFoundException e) {
+            return new Decrypting(Identities.NONE, source, "its file does not exist");
+        }
+    }
+
+    private static Identities parse(List<KeyFile.Content> files) {
+        return Identities.parse(files.stream().map(KeyFile.Content::text).toList());
     }
 
     private static List<KeyFile.Content> contents(String option, Collection<String> files, Invocation invocation)
@@ -60,7 +133,7 @@ record KeyArguments(List<SigningKeyFile> signingKeys, Identities identities) {
     }
 
     /** Returns how a message names one use of an option. */
-    static String name(String option, int index, int count) {
+    private static String name(String option, int index, int count) {
         return count == 1 ? option : option + " (" + (index + 1) + " of " + count + ")";
     }
 }

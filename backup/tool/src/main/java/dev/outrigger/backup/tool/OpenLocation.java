@@ -1,7 +1,6 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.encryption.Encryption;
-import dev.outrigger.backup.internal.encryption.Identities;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Deletion;
@@ -12,6 +11,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.BackupsBelow;
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
@@ -28,16 +28,15 @@ final class OpenLocation {
 
     private final ReadOnlyStores stores;
     private final Location location;
-    private final List<SigningKeyFile> keys;
-    private final Identities identities;
+    private final KeyArguments.Signing signing;
+    private final KeyArguments.Decrypting decrypting;
     private final Output output;
 
-    OpenLocation(
-            ReadOnlyStores stores, Location location, List<SigningKeyFile> keys, Identities identities, Output output) {
+    OpenLocation(ReadOnlyStores stores, Location location, KeyArguments keys, Output output) {
         this.stores = stores;
         this.location = location;
-        this.keys = keys;
-        this.identities = identities;
+        this.signing = keys.signing();
+        this.decrypting = keys.decrypting();
         this.output = output;
     }
 
@@ -70,34 +69,48 @@ final class OpenLocation {
     }
 
     boolean hasKey() {
-        return !keys.isEmpty();
+        return !signing.keys().isEmpty();
+    }
+
+    /** Returns the option or variable that gives the signing keys. */
+    String signingKeySource() {
+        return signing.source();
     }
 
     boolean hasIdentities() {
-        return !identities.recipients().isEmpty();
+        return !decrypting.identities().recipients().isEmpty();
     }
 
     /** Tells whether a backup is in clear, or can be decrypted. */
     boolean canRead(Manifest backup) {
-        return identities.canRead(backup.recipients());
+        return canRead(backup.recipients());
+    }
+
+    boolean canRead(Recipients recipients) {
+        return decrypting.identities().canRead(recipients);
     }
 
     void requireIdentity(Manifest backup) {
         if (!canRead(backup)) {
             String given = hasIdentities()
-                    ? "only the private key of " + String.join(" and ", identities.recipients())
-                    : "not given";
+                    ? "only the private key of " + String.join(" and ", decrypting.identities().recipients())
+                    : decrypting.absence();
             throw new ToolException(
                     ExitCode.KEY_MISSING,
-                    "backup " + backup.id().clientId() + " is encrypted. " + KeyArguments.IDENTITY + ": " + given
+                    "backup " + backup.id().clientId() + " is encrypted. " + decrypting.source() + ": " + given
                             + " (expected: a file with " + Wording.privateKey(backup.recipients()) + ")");
         }
     }
 
     /** Returns the repository, which accepts only what one of the keys has signed if there are any. */
     BackupRepository repository() throws IOException {
-        List<SigningKey> accepted = keys.stream().map(SigningKeyFile::key).toList();
-        return hasKey() ? repository(ManifestSigner.with(accepted.get(0)).accepting(accepted)) : withoutKey();
+        return repository(signing.acceptsUnsigned() ? signer().acceptingUnsigned() : signer());
+    }
+
+    private ManifestSigner signer() {
+        List<SigningKey> accepted =
+                signing.keys().stream().map(SigningKeyFile::key).toList();
+        return hasKey() ? ManifestSigner.with(accepted.get(0)).accepting(accepted) : ManifestSigner.NONE;
     }
 
     /** Returns a repository that checks no signature. */
@@ -107,7 +120,7 @@ final class OpenLocation {
 
     private BackupRepository repository(ManifestSigner signer) throws IOException {
         return new BackupRepository(
-                location, stores.open(location), signer, Encryption.of(Recipients.NONE, identities));
+                location, stores.open(location), signer, Encryption.of(Recipients.NONE, decrypting.identities()));
     }
 
     /**
@@ -116,7 +129,10 @@ final class OpenLocation {
      * @param typed an id, or the name or path of a manifest
      */
     Manifest backup(String typed) throws IOException {
-        BackupId id = id(typed.strip());
+        return backup(id(typed.strip()));
+    }
+
+    Manifest backup(BackupId id) throws IOException {
         Manifest manifest;
         try {
             Optional<Manifest> stored = repository().manifests().read(id);
@@ -134,13 +150,20 @@ final class OpenLocation {
                             + "; " + new BackupNames(id).manifest()
                             + " is its tombstone. The command list shows the backups");
         }
-        output.fields(json -> json.field("signature", hasKey() ? "valid" : "not_checked"));
-        output.note(
-                hasKey()
-                        ? "The signature is valid."
-                        : "The signature was not checked: give " + KeyArguments.SIGNING_KEY
-                                + " if the backup is signed.");
+        reportSignature(id);
         return manifest;
+    }
+
+    private void reportSignature(BackupId id) throws IOException {
+        boolean isValid = hasKey() && (!signing.acceptsUnsigned() || accepts(signer(), id));
+        output.fields(json -> json.field("signature", isValid ? "valid" : "not_checked"));
+        if (isValid) {
+            output.note("The signature is valid.");
+        } else if (hasKey()) {
+            output.note("The backup is not signed, which the node's variables allow.");
+        } else {
+            output.note("The signature was not checked: give " + signing.source() + " if the backup is signed.");
+        }
     }
 
     /** An id means the last backup that has had it, as in a request. A file name means that file. */
@@ -171,7 +194,7 @@ final class OpenLocation {
                 "ID: '" + id + "' (expected: a backup at " + location + "). The command list shows them");
     }
 
-    void reportBackupsBelow() throws IOException {
+    BackupsBelow reportBackupsBelow() throws IOException {
         BackupsBelow below = stores.below(location);
         output.fields(below::write);
         if (!below.locations().isEmpty()) {
@@ -181,11 +204,16 @@ final class OpenLocation {
         if (!below.complete()) {
             output.note("Not all directories or prefixes below it were searched for backups.");
         }
+        return below;
     }
 
     /** Says why a manifest was refused. */
     ToolException refusal(BackupId id, BadManifestException failure) throws IOException {
         String backup = "backup " + id.clientId();
+        String reason = String.valueOf(failure.getMessage());
+        if (reason.startsWith(StoredManifests.NOT_RETURNED)) {
+            return new ToolException(ExitCode.STORE, backup + ": " + ToolException.reword(reason));
+        }
         return switch (failure.kind()) {
             case MALFORMED ->
                 new ToolException(
@@ -195,7 +223,7 @@ final class OpenLocation {
             case UNSIGNED ->
                 new ToolException(
                         ExitCode.SIGNATURE,
-                        backup + " is not signed. If it is older than the key, leave out " + KeyArguments.SIGNING_KEY);
+                        backup + " is not signed. If it is older than the key, " + signing.remedyForUnsigned());
             case WRONG_SIGNATURE ->
                 new ToolException(
                         ExitCode.SIGNATURE,
@@ -204,22 +232,21 @@ final class OpenLocation {
     }
 
     private String remedyForKey(BackupId id) throws IOException {
-        for (int i = 0; i < keys.size(); i++) {
-            for (Map.Entry<String, SigningKey> other :
-                    keys.get(i).withOtherLineEnds().entrySet()) {
-                if (hasSigned(other.getValue(), id)) {
-                    return "It fits " + KeyArguments.name("the key", i, keys.size()) + " " + other.getKey()
+        for (SigningKeyFile key : signing.keys()) {
+            for (Map.Entry<String, SigningKey> other : key.withOtherLineEnds().entrySet()) {
+                if (accepts(ManifestSigner.with(other.getValue()), id)) {
+                    return "It fits " + key.name() + " " + other.getKey()
                             + ". Correct the file: each byte counts, also for a node";
                 }
             }
         }
-        return "It was signed with another key, or its manifest was changed. Without " + KeyArguments.SIGNING_KEY
+        return "It was signed with another key, or its manifest was changed. Without " + signing.source()
                 + " the tool reads it, and checks only that the files fit the manifest";
     }
 
-    private boolean hasSigned(SigningKey key, BackupId id) throws IOException {
+    private boolean accepts(ManifestSigner signer, BackupId id) throws IOException {
         try {
-            return repository(ManifestSigner.with(key)).manifests().read(id).isPresent();
+            return repository(signer).manifests().read(id).isPresent();
         } catch (BadManifestException e) {
             return false;
         }

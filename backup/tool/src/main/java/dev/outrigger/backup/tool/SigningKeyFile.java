@@ -10,12 +10,19 @@ import java.util.Map;
 /** A signing key from a file or a pipe. Each byte counts, as on a node: a file that the tool accepts must work there too. */
 final class SigningKeyFile {
 
+    private final String name;
     private final byte[] secret;
     private final SigningKey key;
 
-    SigningKeyFile(KeyFile.Content file) {
+    /** @param name how a message tells this key from the others */
+    SigningKeyFile(String name, KeyFile.Content file) {
+        this.name = name;
         this.secret = file.bytes();
         this.key = SigningKey.in(file);
+    }
+
+    String name() {
+        return name;
     }
 
     SigningKey key() {

@@ -1,0 +1,148 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.InterimName;
+import dev.outrigger.backup.internal.retention.DroppedTables;
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The reasons for which a backup is restored only if the operator names it. Used by one thread. */
+final class Objections {
+
+    private final OpenLocation at;
+    private final WriterHistory history;
+    private final Map<BackupId, Set<TableName>> dropped;
+
+    /**
+     * Why a backup is not taken unasked.
+     *
+     * @param label a few words for a list
+     * @param message what is wrong with which backup, without a final period
+     */
+    record Objection(ExitCode code, String label, String message) {}
+
+    private Objections(OpenLocation at, WriterHistory history, Map<BackupId, Set<TableName>> dropped) {
+        this.at = at;
+        this.history = history;
+        this.dropped = dropped;
+    }
+
+    static Objections read(OpenLocation at, WriterHistory history) throws IOException {
+        return new Objections(at, history, DroppedTables.declared(at.repository(), history.writer()));
+    }
+
+    /** Returns the gravest objection. */
+    Optional<Objection> to(PastBackup backup) throws IOException {
+        if (backup.refusal().isPresent()) {
+            return Optional.of(unusable(backup, backup.refusal().get()));
+        }
+        PastBackup.Content content = backup.content().orElseThrow();
+        // An empty backup comes first: to hear that it is partial, an operator might settle for the rest of it.
+        return interim(backup)
+                .or(() -> damaged(backup))
+                .or(() -> partial(backup, content))
+                .or(() -> outOfOrder(backup, content))
+                .or(() -> lackingTables(backup, content));
+    }
+
+    private Objection unusable(PastBackup backup, BadManifestException refusal) throws IOException {
+        ToolException failure = at.refusal(backup.id(), refusal);
+        String doubt = backup.sequence() == PastBackup.UNKNOWN ? ". No index has it, so it may be the newest" : "";
+        return new Objection(failure.code(), "unusable manifest", failure.getMessage() + doubt);
+    }
+
+    private Optional<Objection> interim(PastBackup backup) {
+        return lossBefore(backup)
+                .map(loss -> new Objection(
+                        ExitCode.NEEDS_ID,
+                        "may be empty",
+                        name(backup) + " may be empty, because the node made it after it had lost its disk, and "
+                                + (WriterListing.isRestored(loss)
+                                        ? "before it was restored"
+                                        : "no restore has ended the hold on the older backups")));
+    }
+
+    /** A node also places a hold if its writer has only begun a backup. Such a hold has nothing to go back to. */
+    private Optional<InterimName> lossBefore(PastBackup backup) {
+        long oldest = history.backups().get(history.backups().size() - 1).sequence();
+        return history.listing().losses().stream()
+                .filter(loss -> loss.includes(backup.sequence()) && loss.sequence() >= oldest)
+                .max(Comparator.comparingLong(InterimName::restored));
+    }
+
+    private Optional<Objection> damaged(PastBackup backup) {
+        return history.listing().isDamaged(backup.id())
+                ? Optional.of(
+                        new Objection(ExitCode.DAMAGED, "damaged", name(backup) + " is damaged, as a node has found"))
+                : Optional.empty();
+    }
+
+    private static Optional<Objection> partial(PastBackup backup, PastBackup.Content content) {
+        return content.failed().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Objection(
+                        ExitCode.NEEDS_ID, "partial", name(backup) + " is partial: it lacks " + tables(content.failed())));
+    }
+
+    /** A node counts from 1 again if the index is lost. Only then do the times matter. */
+    private Optional<Objection> outOfOrder(PastBackup backup, PastBackup.Content content) {
+        return before(backup).stream()
+                .filter(other -> !other.isIndexed() || !backup.isIndexed())
+                .filter(other -> other.time().filter(content.time()::isBefore).isPresent())
+                .findFirst()
+                .map(other -> new Objection(
+                        ExitCode.NEEDS_ID,
+                        "may be older than " + other.id().clientId(),
+                        name(backup) + " has the higher sequence number, but " + name(other)
+                                + " has the later time, and the index lacks one of them"));
+    }
+
+    /** Looks back to the last scheduled backup, or a second request for the same few tables would hide the others. */
+    private Optional<Objection> lackingTables(PastBackup backup, PastBackup.Content content) {
+        if (content.isScheduled()) {
+            return Optional.empty();
+        }
+        Set<TableName> own = Set.copyOf(content.tables());
+        for (PastBackup earlier : before(backup)) {
+            if (earlier.content().isEmpty() || lossBefore(earlier).isPresent()) {
+                continue;
+            }
+            List<TableName> lacking = earlier.content().get().tables().stream()
+                    .filter(table -> !own.contains(table) && !wasDropped(table, earlier))
+                    .toList();
+            if (!lacking.isEmpty()) {
+                return Optional.of(new Objection(
+                        ExitCode.NEEDS_ID,
+                        "lacks " + tables(lacking),
+                        name(backup) + " was made on request, and lacks " + tables(lacking) + " of " + name(earlier)));
+            }
+            if (earlier.content().get().isScheduled()) {
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean wasDropped(TableName table, PastBackup backup) {
+        return dropped.getOrDefault(backup.id(), Set.of()).contains(table);
+    }
+
+    private List<PastBackup> before(PastBackup backup) {
+        List<PastBackup> all = history.backups();
+        return all.subList(all.indexOf(backup) + 1, all.size());
+    }
+
+    private static String name(PastBackup backup) {
+        return "backup " + backup.id().clientId();
+    }
+
+    static String tables(List<TableName> tables) {
+        return (tables.size() == 1 ? "table " : "tables ") + Wording.names(tables, Wording.MAX_NAMES);
+    }
+}

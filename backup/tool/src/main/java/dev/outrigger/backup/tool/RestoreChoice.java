@@ -1,0 +1,169 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.settings.Settings;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides which backup the command {@code restore} takes: the one that is named, or the newest of a writer. It never takes an older one by
+ * itself, since nobody watches an init container that succeeds. Used by one thread.
+ */
+final class RestoreChoice {
+
+    private final Request request;
+    private final OpenLocation at;
+    private final Output output;
+    private final Invocation invocation;
+
+    /** What the operator has typed. An id overrides all objections to a backup, and must exist whatever {@code ifAnyBackup} says. */
+    record Request(Optional<String> id, Optional<String> writer, boolean ifAnyBackup) {
+
+        Request {
+            if (id.isEmpty() && writer.isEmpty()) {
+                throw new ToolException(
+                        ExitCode.USAGE,
+                        "ID and --writer: neither is given (expected: the id of a backup, or the writer whose newest backup to restore)");
+            }
+            writer.ifPresent(Request::parse);
+        }
+
+        Optional<WriterName> writerName() {
+            return writer.map(Request::parse);
+        }
+
+        /** A host gets its writer from a setting, which drops spaces and quotes. The same text must name the same writer here. */
+        private static WriterName parse(String typed) {
+            try {
+                return Settings.of(Map.of("writer", typed), List.of("writer"))
+                        .read("writer", "a node id, or the name that the host gives its writer", WriterName::new)
+                        .orElseThrow();
+            } catch (IllegalArgumentException e) {
+                throw new ToolException(ExitCode.USAGE, "--" + e.getMessage());
+            }
+        }
+    }
+
+    RestoreChoice(Request request, OpenLocation at, Output output, Invocation invocation) {
+        this.request = request;
+        this.at = at;
+        this.output = output;
+        this.invocation = invocation;
+    }
+
+    /** Returns a backup that the keys can read. Returns empty only if the location has none at all, and the request allows that. */
+    Optional<Manifest> choose() throws IOException {
+        Optional<Manifest> backup = request.id().isPresent()
+                ? Optional.of(named(request.id().get()))
+                : newest(request.writerName().orElseThrow());
+        backup.ifPresent(at::requireIdentity);
+        return backup;
+    }
+
+    /** Adds the other backups of the writer to a failure, if that says that a backup is damaged. */
+    ToolException withCandidates(Manifest backup, ToolException failure) {
+        if (failure.code() != ExitCode.DAMAGED || backup.origin().isEmpty()) {
+            return failure;
+        }
+        try {
+            WriterHistory history = WriterHistory.read(at, backup.origin().get().writer());
+            Candidates candidates =
+                    Candidates.find(at, history, Objections.read(at, history), Optional.of(backup.id()));
+            return new ToolException(failure.code(), failure.getMessage() + offer(candidates), failure.getCause());
+        } catch (IOException e) {
+            output.note("The other backups cannot be listed: " + ToolException.of(e).getMessage() + ".");
+            return failure;
+        }
+    }
+
+    private Manifest named(String typed) throws IOException {
+        Manifest backup = at.backup(typed);
+        String name = backup.id().clientId();
+        Optional<WriterName> writer = backup.origin().map(BackupOrigin::writer);
+        if (request.writer().isPresent() && writer.isPresent() && !writer.equals(request.writerName())) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND,
+                    "backup " + name + " was made by writer '" + writer.get() + "', not by '"
+                            + request.writerName().orElseThrow() + "'. To restore it all the same, leave out --writer");
+        }
+        List<TableName> failed = PastBackup.failedTables(backup);
+        if (!failed.isEmpty()) {
+            output.note("Backup " + name + " is partial: it lacks " + Objections.tables(failed) + ".");
+        }
+        if (VerificationName.anyDamaged(at.repository().verifications().of(backup.id()))) {
+            output.note("A node has found damage in backup " + name + ".");
+        }
+        return backup;
+    }
+
+    private Optional<Manifest> newest(WriterName writer) throws IOException {
+        WriterHistory history = WriterHistory.read(at, writer);
+        if (history.backups().isEmpty()) {
+            acceptNoBackup(writer);
+            return Optional.empty();
+        }
+        PastBackup newest = history.backups().get(0);
+        Objections objections = Objections.read(at, history);
+        Optional<Objections.Objection> objection = objections.to(newest);
+        if (objection.isPresent()) {
+            throw new ToolException(
+                    objection.get().code(),
+                    "cannot restore the newest backup of writer '" + writer + "': "
+                            + objection.get().message()
+                            + offer(Candidates.find(at, history, objections, Optional.empty())));
+        }
+        history.gapsAfter(newest).stream()
+                .limit(Wording.MAX_NAMES)
+                .forEach(gap -> output.note("The later backup " + gap + "."));
+        return Optional.of(at.backup(newest.id()));
+    }
+
+    private void acceptNoBackup(WriterName writer) throws IOException {
+        List<String> unfinished = EmptyLocation.require(at, writer);
+        if (!unfinished.isEmpty()) {
+            output.note("Unfinished, and so not restored: " + Wording.names(unfinished, Wording.MAX_NAMES) + ".");
+        }
+        if (!request.ifAnyBackup()) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND,
+                    at.location() + " has no backups. Check LOCATION. If a node may start without data, add --if-any-backup");
+        }
+        output.line(at.location() + " has no backups, so nothing was restored.");
+    }
+
+    /** Returns the sentences that end a message. An init container may show nothing but its last line. */
+    private String offer(Candidates candidates) {
+        candidates.write(output);
+        if (candidates.isEmpty()) {
+            return ". The writer has no other backup that can be read";
+        }
+        Optional<String> best = candidates.best().map(BackupId::clientId);
+        return ". Candidates, the newest first: " + candidates.describe() + ". To restore "
+                + best.orElse("one of them all the same") + ", run: " + commandWith(best.orElse("ID"));
+    }
+
+    private String commandWith(String id) {
+        List<String> arguments = new ArrayList<>(invocation.arguments());
+        request.id().ifPresent(typed -> arguments.remove(indexOfId(arguments, typed)));
+        arguments.add(id);
+        return Invocation.commandLine(arguments);
+    }
+
+    /** The value of an option may be the same word. */
+    private static int indexOfId(List<String> arguments, String typed) {
+        for (int i = arguments.size() - 1; i > 0; i--) {
+            if (arguments.get(i).equals(typed) && !arguments.get(i - 1).startsWith("--")) {
+                return i;
+            }
+        }
+        return arguments.lastIndexOf(typed);
+    }
+}

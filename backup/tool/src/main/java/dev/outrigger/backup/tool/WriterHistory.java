@@ -1,0 +1,153 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Deletion;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * The backups of one writer, in the order that a node gives them. Unlike a node, it also finds those that the index lacks, as in a copy of
+ * a location. Used by one thread; reads several manifests at once, on other threads.
+ */
+final class WriterHistory {
+
+    private static final int PARALLEL_READS = 4;
+
+    private final BackupRepository repository;
+    private final StoredManifests unchecked;
+    private final WriterName writer;
+    private final WriterListing listing;
+
+    /** What became of the index entries that have no backup, by their sequence numbers. */
+    private final NavigableMap<Long, String> gaps = new ConcurrentSkipListMap<>();
+
+    /** One instance of each list: a thousand backups of a thousand tables would need a million names. */
+    private final Map<List<TableName>, List<TableName>> tableLists = new ConcurrentHashMap<>();
+
+    private List<PastBackup> backups = List.of();
+
+    private WriterHistory(
+            BackupRepository repository, StoredManifests unchecked, WriterName writer, WriterListing listing) {
+        this.repository = repository;
+        this.unchecked = unchecked;
+        this.writer = writer;
+        this.listing = listing;
+    }
+
+    static WriterHistory read(OpenLocation at, WriterName writer) throws IOException {
+        BackupRepository repository = at.repository();
+        WriterHistory history = new WriterHistory(
+                repository, at.withoutKey().manifests(), writer, WriterListing.read(repository, writer));
+        history.readManifests();
+        return history;
+    }
+
+    WriterName writer() {
+        return writer;
+    }
+
+    WriterListing listing() {
+        return listing;
+    }
+
+    /** Returns the backups, the newest first. */
+    List<PastBackup> backups() {
+        return backups;
+    }
+
+    /** Says what became of the backups that were begun after one, the newest first. */
+    List<String> gapsAfter(PastBackup backup) {
+        return List.copyOf(
+                gaps.tailMap(backup.sequence(), false).descendingMap().values());
+    }
+
+    private void readManifests() throws IOException {
+        List<Callable<Optional<PastBackup>>> work = new ArrayList<>();
+        listing.index().forEach((id, sequence) -> work.add(() -> readIndexed(id, sequence)));
+        listing.unindexed().forEach(id -> work.add(() -> readUnindexed(id)));
+        backups = new ShardThreads("list", PARALLEL_READS)
+                .runIo(work).stream()
+                        .flatMap(Optional::stream)
+                        .sorted(PastBackup.NEWEST_FIRST)
+                        .toList();
+    }
+
+    private Optional<PastBackup> readIndexed(BackupId id, long sequence) throws IOException {
+        // A writer removes its lock after the commit, so the order matters.
+        boolean isLocked = !listing.hasManifest(id) && repository.locks().isLocked(id);
+        Optional<Manifest> manifest;
+        try {
+            manifest = repository.manifests().readOrMalformed(id);
+        } catch (BadManifestException e) {
+            return Optional.of(
+                    new PastBackup(id, sequence, true, uncheckedBackup(id).map(this::content), Optional.of(e)));
+        }
+        if (manifest.isEmpty() && !isLocked) {
+            // The lock comes before the index entry, and goes only when there is a manifest or a tombstone.
+            BadManifestException missing = new BadManifestException("the file is missing");
+            return Optional.of(new PastBackup(id, sequence, true, Optional.empty(), Optional.of(missing)));
+        }
+        if (manifest.filter(found -> found.status().isBackup()).isEmpty()) {
+            gaps.put(
+                    sequence,
+                    id.clientId() + " " + manifest.map(Deletion::describe).orElse("is unfinished"));
+            return Optional.empty();
+        }
+        return own(manifest.get(), true, Optional.empty());
+    }
+
+    private Optional<PastBackup> readUnindexed(BackupId id) throws IOException {
+        try {
+            return repository
+                    .manifests()
+                    .readOrMalformed(id)
+                    .flatMap(manifest -> own(manifest, false, Optional.empty()));
+        } catch (BadManifestException refusal) {
+            try {
+                return unchecked.readOrMalformed(id).flatMap(manifest -> own(manifest, false, Optional.of(refusal)));
+            } catch (BadManifestException e) {
+                // Without data it is a tombstone.
+                return listing.hasData(id)
+                        ? Optional.of(
+                                new PastBackup(id, PastBackup.UNKNOWN, false, Optional.empty(), Optional.of(refusal)))
+                        : Optional.empty();
+            }
+        }
+    }
+
+    /** A manifest that the key refuses still tells its tables, which can only be a reason to refuse a later backup. */
+    private Optional<Manifest> uncheckedBackup(BackupId id) throws IOException {
+        try {
+            return unchecked.readOrMalformed(id).filter(found -> found.status().isBackup());
+        } catch (BadManifestException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<PastBackup> own(Manifest manifest, boolean isIndexed, Optional<BadManifestException> refusal) {
+        return manifest.origin()
+                .filter(origin -> manifest.status().isBackup() && origin.writer().equals(writer))
+                .map(BackupOrigin::sequence)
+                .map(sequence ->
+                        new PastBackup(manifest.id(), sequence, isIndexed, Optional.of(content(manifest)), refusal));
+    }
+
+    private PastBackup.Content content(Manifest manifest) {
+        return PastBackup.Content.of(manifest, tables -> tableLists.computeIfAbsent(tables, same -> same));
+    }
+}

@@ -1,0 +1,117 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.names.HoldName;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.InterimName;
+import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the names at a location tell about the backups of one writer. Does not change after it was read. */
+final class WriterListing {
+
+    /** Tombstones are never removed, so a location can have a hundred thousand. */
+    private static final int MAX_LIKELY_TOMBSTONES = 200;
+
+    private final String writer;
+    private final Set<BackupId> manifests = new HashSet<>();
+    private final Set<BackupId> withData = new HashSet<>();
+    private final Map<BackupId, Long> index = new HashMap<>();
+    private final Set<BackupId> ofOtherWriters = new HashSet<>();
+    private final Set<BackupId> damaged = new HashSet<>();
+    private final Set<BackupId> passed = new HashSet<>();
+    private final List<InterimName> losses = new ArrayList<>();
+
+    private WriterListing(WriterName writer) {
+        this.writer = writer.encoded();
+    }
+
+    static WriterListing read(BackupRepository repository, WriterName writer) throws IOException {
+        WriterListing listing = new WriterListing(writer);
+        repository.forEach((file, object) -> listing.add(file));
+        // A node writes the name with the restore first, and may have ended before it removed the other.
+        Set<Long> restored = listing.losses.stream()
+                .filter(WriterListing::isRestored)
+                .map(InterimName::sequence)
+                .collect(Collectors.toSet());
+        listing.losses.removeIf(loss -> !isRestored(loss) && restored.contains(loss.sequence()));
+        return listing;
+    }
+
+    static boolean isRestored(InterimName loss) {
+        return loss.restored() != Long.MAX_VALUE;
+    }
+
+    /** Returns the sequence numbers in the index of the writer. */
+    Map<BackupId, Long> index() {
+        return index;
+    }
+
+    /** Returns the manifests that no index has. Those without data are most likely tombstones, so only the last of them are returned. */
+    List<BackupId> unindexed() {
+        Map<Boolean, List<BackupId>> byData = manifests.stream()
+                .filter(id -> !index.containsKey(id) && !ofOtherWriters.contains(id))
+                .sorted(Comparator.reverseOrder())
+                .collect(Collectors.partitioningBy(withData::contains));
+        return Stream.concat(
+                        byData.getOrDefault(true, List.of()).stream(),
+                        byData.getOrDefault(false, List.of()).stream().limit(MAX_LIKELY_TOMBSTONES))
+                .toList();
+    }
+
+    boolean hasManifest(BackupId id) {
+        return manifests.contains(id);
+    }
+
+    boolean hasData(BackupId id) {
+        return withData.contains(id);
+    }
+
+    /** Tells whether a node has recorded damage. */
+    boolean isDamaged(BackupId id) {
+        return damaged.contains(id);
+    }
+
+    /** Tells whether a verification has passed the backup. */
+    boolean hasPassed(BackupId id) {
+        return passed.contains(id);
+    }
+
+    /** Returns the interim backups of each lost disk, whether it has a hold or that has expired. */
+    List<InterimName> losses() {
+        return losses;
+    }
+
+    private void add(RepositoryFile file) {
+        if (file instanceof DataFileName data) {
+            withData.addAll(data.possibleIds());
+        } else if (file instanceof RepositoryFile.ManifestName manifest) {
+            manifests.add(manifest.id());
+        } else if (file instanceof IndexEntry entry && entry.writer().equals(writer)) {
+            index.merge(entry.id(), entry.sequence(), Math::max);
+        } else if (file instanceof IndexEntry entry) {
+            ofOtherWriters.add(entry.id());
+        } else if (file instanceof VerificationName result && result.outcome().isFine()) {
+            passed.add(result.id());
+        } else if (file instanceof VerificationName result && result.outcome() == VerificationName.Outcome.DAMAGED) {
+            damaged.add(result.id());
+        } else if (file instanceof HoldName hold && hold.writer().equals(writer)) {
+            losses.add(InterimName.of(hold));
+        } else if (file instanceof InterimName interim && interim.writer().equals(writer)) {
+            losses.add(interim);
+        }
+    }
+}
