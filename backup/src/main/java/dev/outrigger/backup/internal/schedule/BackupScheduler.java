@@ -279,7 +279,7 @@ public class BackupScheduler implements TaskHandler {
     }
 
     /** Tells whether a backup has the id of a scheduled one. */
-    static boolean hasMade(BackupId id) {
+    public static boolean hasMade(BackupId id) {
         return id.value().startsWith(ID_PREFIX);
     }
 
