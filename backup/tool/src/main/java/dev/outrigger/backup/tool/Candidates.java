@@ -24,8 +24,13 @@ final class Candidates {
     /** @param doubt what speaks against it */
     private record Candidate(PastBackup backup, Optional<String> doubt) {
 
+        PastBackup.Content content() {
+            return backup.content().orElseThrow();
+        }
+
         String describe() {
-            return backup.id().clientId() + " (" + Wording.time(backup.time().orElseThrow())
+            return backup.id().clientId() + " (" + Wording.time(content().time()) + ", "
+                    + Wording.size(content().sizeBytes())
                     + doubt.map(", "::concat).orElse("") + ")";
         }
     }
@@ -68,7 +73,8 @@ final class Candidates {
         output.array("candidates");
         found.forEach(candidate -> output.element(
                 json -> json.field("backup_id", candidate.backup().id().clientId())
-                        .field("timestamp", candidate.backup().time().orElseThrow())
+                        .field("timestamp", candidate.content().time())
+                        .field("size_bytes", candidate.content().sizeBytes())
                         .field("doubt", candidate.doubt().orElse(null))));
     }
 

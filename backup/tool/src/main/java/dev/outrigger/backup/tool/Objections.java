@@ -43,7 +43,7 @@ final class Objections {
             return Optional.of(unusable(backup, backup.refusal().get()));
         }
         PastBackup.Content content = backup.content().orElseThrow();
-        // An empty backup comes first: to hear that it is partial, an operator might settle for the rest of it.
+        // The doubt that it is empty comes first. An operator who reads only "partial" might settle for it.
         return interim(backup)
                 .or(() -> damaged(backup))
                 .or(() -> partial(backup, content))
@@ -65,7 +65,9 @@ final class Objections {
                         name(backup) + " may be empty, because the node made it after it had lost its disk, and "
                                 + (WriterListing.isRestored(loss)
                                         ? "before it was restored"
-                                        : "no restore has ended the hold on the older backups")));
+                                        : "no restore has ended the hold on the older backups")
+                                + ". If the node did have its data then, give the id "
+                                + backup.id().clientId()));
     }
 
     /** A node also places a hold if its writer has only begun a backup. Such a hold has nothing to go back to. */

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.Comparator;
@@ -45,6 +46,7 @@ record PastBackup(
      */
     record Content(
             Instant time,
+            long sizeBytes,
             List<TableName> tables,
             List<TableName> failed,
             boolean isScheduled,
@@ -55,10 +57,12 @@ record PastBackup(
         static Content of(Manifest manifest, UnaryOperator<List<TableName>> shared) {
             return new Content(
                     manifest.timestamp(),
+                    manifest.sizeBytes(),
                     shared.apply(
                             manifest.tables().stream().map(ManifestTable::name).toList()),
                     shared.apply(failedTables(manifest)),
-                    manifest.origin().flatMap(BackupOrigin::rule).isPresent(),
+                    // A request can name a rule too.
+                    manifest.origin().flatMap(BackupOrigin::rule).isPresent() && BackupScheduler.hasMade(manifest.id()),
                     manifest.recipients(),
                     manifest.series());
         }
