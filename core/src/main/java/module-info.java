@@ -29,6 +29,7 @@ module dev.outrigger.core {
             dev.outrigger.backup,
             dev.outrigger.netty;
     exports dev.outrigger.health.internal to
+            dev.outrigger.backup,
             dev.outrigger.netty;
     exports dev.outrigger.http.internal to
             dev.outrigger.backup,

@@ -7,6 +7,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -51,6 +53,9 @@ final class TestSidecar implements Registrar, LibraryContext {
     volatile Lifecycle lifecycle = Lifecycle.STARTING;
     volatile boolean laneClosed;
 
+    /** Gets the pauses of the extension at the start. */
+    volatile Consumer<Pauses> watcher = pauses -> {};
+
     /** Whether the status does not tell which routes have moved. */
     volatile boolean earlierRelease;
 
@@ -71,6 +76,11 @@ final class TestSidecar implements Registrar, LibraryContext {
     @Override
     public BackupSettings backupSettings() {
         return new BackupSettings(settings);
+    }
+
+    @Override
+    public void watch(Pauses pauses) {
+        watcher.accept(pauses);
     }
 
     /** Starts the sidecar and the installed extension. */

@@ -5,7 +5,7 @@ import java.util.Locale;
 /** What a failed check means. */
 public enum CheckKind {
 
-    /** The process cannot recover by itself. An orchestrator should restart it. */
+    /** The process cannot recover by itself. An orchestrator should restart it. A pause for a backup or restore excuses the failure. */
     LIVENESS,
 
     /** The node should receive no traffic for now. */

@@ -95,7 +95,9 @@ public enum Setting {
     /** Whether a node with a signing key restores backups without a signature. */
     BACKUP_ACCEPT_UNSIGNED("true or false"),
     /** The lifecycle rule that deletes no current objects, although the store announces that it does. */
-    S3_IGNORED_LIFECYCLE_RULE("the id of one lifecycle rule");
+    S3_IGNORED_LIFECYCLE_RULE("the id of one lifecycle rule"),
+    /** How long a failing liveness check is excused at most when a backup or restore pauses the host. */
+    LIVENESS_GRACE("a duration of up to 24h with its unit, such as 30m, or none");
 
     private final String expected;
 

@@ -681,6 +681,23 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
+     * Sets how long a failing liveness check is excused at most when a backup or restore pauses the host. The node is
+     * then not ready, but stays live. The grace begins when the job asks for the write lock or closes a table, and ends
+     * when the check has had its {@linkplain CheckOptions#rise(int) rise} calls after the pause. Until the check passes
+     * again, no retry and no other job extends this limit. A check that failed before the pause gets no grace.
+     *
+     * <p>Default: 30 minutes. Raise it if closing, copying and opening your tables takes longer. Lower it to have a
+     * node restarted sooner whose engine hangs in a pause.
+     *
+     * @param limit 0 to 24 hours; with 0, no failure is excused
+     * @throws IllegalArgumentException if the limit is negative, or longer than 24 hours
+     */
+    public OpsSidecarBuilder livenessGrace(Duration limit) {
+        config.health.livenessGrace(limit);
+        return this;
+    }
+
+    /**
      * Adds a listener for the verdict of the probes, so that the host can pass it on, for example to systemd or to the
      * health service of gRPC.
      *

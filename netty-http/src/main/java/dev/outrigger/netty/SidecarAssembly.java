@@ -8,6 +8,7 @@ import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Route;
@@ -421,6 +422,11 @@ final class SidecarAssembly {
         @Override
         public Lifecycle lifecycle() {
             return monitor.report().lifecycle();
+        }
+
+        @Override
+        public void watch(Pauses pauses) {
+            monitor.watch(pauses);
         }
 
         @Override

@@ -6,6 +6,7 @@ import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.text.TypedValues;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Applies settings from outside the code to a sidecar. Each replaces the value that the code has set. */
@@ -24,6 +25,7 @@ final class SidecarSettings {
                 text -> config.setDrainDelay(TypedValues.duration(text)
                         .filter(delay -> delay.toSeconds() <= Integer.MAX_VALUE)
                         .orElseThrow(IllegalArgumentException::new)));
+        settings.ifSet(Setting.LIVENESS_GRACE, text -> config.health.livenessGrace(livenessGrace(text)));
         settings.ifSet(
                 Setting.TOKEN_FILE,
                 file -> config.access.authenticator = Optional.of(BearerAuth.fromFile(Path.of(file))));
@@ -48,6 +50,16 @@ final class SidecarSettings {
             }
         });
         config.operatorSettings.add(settings);
+    }
+
+    /** Requires a unit: a 30 that means minutes would be read as seconds, and the node would be killed in a long pause. */
+    private static Duration livenessGrace(String text) {
+        if (TypedValues.is(text, "none")) {
+            return Duration.ZERO;
+        }
+        return TypedValues.duration(text)
+                .filter(limit -> limit.isZero() || !text.strip().matches("\\+?\\d+"))
+                .orElseThrow(IllegalArgumentException::new);
     }
 
     /** The rules for certificates of clients stay as the code has set them. */

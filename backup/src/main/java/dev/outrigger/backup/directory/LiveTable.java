@@ -1,5 +1,6 @@
 package dev.outrigger.backup.directory;
 
+import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -73,8 +74,12 @@ final class LiveTable {
         return mappings.get().of(file.identity()).maps();
     }
 
-    /** Runs an action while this thread holds the host's lock, if there is one. */
+    /** Runs an action while this thread holds the host's lock, if there is one. This is a pause, as is the wait for the lock. */
     <T> T locked(Callable<T> action) throws Exception {
+        return JobPauses.current().during(() -> lockAndRun(action));
+    }
+
+    private <T> T lockAndRun(Callable<T> action) throws Exception {
         Optional<Lock> lock = settings.writeLock.map(locks -> locks.apply(name));
         lock.ifPresent(Lock::lock);
         try {
@@ -85,7 +90,7 @@ final class LiveTable {
     }
 
     /**
-     * Runs an action while the host has closed the table. The caller has suspended the tries to open it.
+     * Runs an action while the host has closed the table. The caller has suspended the tries to open it, and is within {@link #locked}.
      *
      * @param reason why the table cannot stay open, and which setting avoids that
      */

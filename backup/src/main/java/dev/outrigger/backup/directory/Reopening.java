@@ -1,10 +1,12 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.host.ClosedTables;
+import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,9 +21,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens tables again that a job has closed and the host has failed to open. Has threads only while there are such tables.
+ *
+ * <p>A table that stays closed is a pause of the job that has closed it, and so is each try.
  *
  * <p>A job {@linkplain #suspend suspends} the tries for a table before it calls the host for it. The host is never called under the lock of
  * this object. Safe for use by many threads.
@@ -64,6 +69,8 @@ final class Reopening implements ClosedTables {
         final TableName table;
         final String reason;
         final DirectoryTables.TableAction preparation;
+        final JobPauses job = JobPauses.current();
+        final Pauses.Pause untilOpen = job.begin();
         long pauseNanos = FIRST_PAUSE.toNanos();
         long dueNanos = System.nanoTime() + pauseNanos;
         boolean hasThread;
@@ -96,10 +103,18 @@ final class Reopening implements ClosedTables {
         String reason = "a " + job + " has closed table " + table + ", and it could not be opened again";
         LOG.error("The node keeps trying to open a table: {}", reason, failure);
         synchronized (this) {
-            closed.put(table, new Closed(table, reason, preparation));
+            endPause(closed.put(table, new Closed(table, reason, preparation)));
             startThreads();
         }
         changed();
+    }
+
+    /** Ends the pause of an entry that was replaced or removed. Returns whether there was one. */
+    private static boolean endPause(@Nullable Closed removed) {
+        if (removed != null) {
+            removed.untilOpen.end();
+        }
+        return removed != null;
     }
 
     /** Returns the error for a job, if the table is closed. */
@@ -173,7 +188,7 @@ final class Reopening implements ClosedTables {
     @Override
     public void remove(TableName table) {
         synchronized (this) {
-            if (closed.remove(table) == null) {
+            if (!endPause(closed.remove(table))) {
                 return;
             }
             notifyAll();
@@ -268,8 +283,11 @@ final class Reopening implements ClosedTables {
         for (Optional<Closed> next = awaitDue(); next.isPresent(); next = awaitDue()) {
             Closed due = next.get();
             try {
-                due.preparation.run(due.table);
-                openUnderLock(due);
+                due.job.during(() -> {
+                    due.preparation.run(due.table);
+                    openUnderLock(due);
+                    return true;
+                });
             } catch (Exception | Error e) {
                 if (Long.bitCount(due.tries) == 1) { // Ever more rarely, since this may go on for days.
                     LOG.warn("Table {} is still closed after try {}", due.table, due.tries, e);
@@ -344,7 +362,7 @@ final class Reopening implements ClosedTables {
     private synchronized void end(TableName table, boolean isSettled) {
         opening.remove(table);
         if (isSettled) {
-            closed.remove(table);
+            endPause(closed.remove(table));
         }
         notifyAll();
     }

@@ -25,6 +25,12 @@ public enum BuiltInReason {
             "the message and `progress` in `/ready`.",
             "Wait until the work is done. If there is no progress, look for the cause in the node's log."),
 
+    PAUSE(
+            "pause:ID",
+            "A liveness check fails during or right after a pause for a backup or restore. The node stays live for now, but takes no traffic.",
+            "`/api/v1/jobs/ID`, and at the `outrigger.backup` log. For a restore in a cluster, ID is the id of the restore.",
+            "Wait, since a restart would interrupt the job. If the check does not recover, the liveness probe fails at the latest when liveness-grace ends."),
+
     RESTORING(
             "gate:restoring",
             "A restore is bringing back missing tables, or the node cannot tell yet whether a restore is running.",

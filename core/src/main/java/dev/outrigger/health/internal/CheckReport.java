@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param age the age of the last outcome when the report was created; zero before the first
  * @param stack the stack of the thread that a timed-out call still runs on, innermost frame first, or that of the exception which the last
  *     call threw; else empty. Shown to authorised readers only.
+ * @param excusedBy the job whose pause excuses the failure of this liveness check; else empty
  */
 public record CheckReport(
         String name,
@@ -25,23 +26,30 @@ public record CheckReport(
         Optional<Instant> lastSuccess,
         Duration age,
         List<String> stack,
-        CheckTotals totals) {
+        CheckTotals totals,
+        Optional<Pauses.Job> excusedBy) {
 
-    /** Returns this check as one whose last result is too old. */
+    /** Returns this check as one whose last result is too old, since the monitor is dead. No pause excuses that. */
     CheckReport stale() {
-        return new CheckReport(name, options, CheckStatus.STALE, last, lastSuccess, age, stack, totals);
+        return new CheckReport(
+                name, options, CheckStatus.STALE, last, lastSuccess, age, stack, totals, Optional.empty());
     }
 
     /** Returns this check after some time without a new outcome. */
     CheckReport after(Duration time) {
         return last.isEmpty()
                 ? this
-                : new CheckReport(name, options, status, last, lastSuccess, age.plus(time), stack, totals);
+                : new CheckReport(name, options, status, last, lastSuccess, age.plus(time), stack, totals, excusedBy);
+    }
+
+    /** Tells whether this check fails, and no pause excuses that. */
+    public boolean failsUnexcused() {
+        return status.isFailing() && excusedBy.isEmpty();
     }
 
     /** Tells whether this check makes the node not live. */
     public boolean failsLiveness() {
-        return status.isFailing() && options.critical() && options.kind() == CheckKind.LIVENESS;
+        return failsUnexcused() && options.critical() && options.kind() == CheckKind.LIVENESS;
     }
 
     /** Tells whether this check makes the node not ready. */

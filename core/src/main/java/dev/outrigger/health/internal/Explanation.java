@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  */
 public record Explanation(String message, Optional<String> action, Optional<URI> link) {
 
+    static final String PAUSE = "pause:";
+
     private static final String CHECK = "check:";
     private static final String GATE = "gate:";
     private static final String SHARDS = "shards";
@@ -28,6 +30,12 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
 
     /** Explains one of the {@linkplain HealthReport#reasons() reasons} of a report, or {@code monitor_stalled}. */
     public static Explanation of(HealthReport report, String reason) {
+        for (CheckReport check : report.checks()) {
+            Pauses.Job job = check.excusedBy().orElse(null);
+            if (job != null && reason.equals(PAUSE + job.id())) {
+                return new Explanation(job.label() + " has paused the host", BuiltInReason.PAUSE);
+            }
+        }
         Optional<Explanation> named = reason.startsWith(CHECK)
                 ? report.check(reason.substring(CHECK.length())).map(Explanation::of)
                 : report.gates().stream()
@@ -44,8 +52,13 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
         });
     }
 
-    /** Explains the status of a check that is not healthy. An action of the host has priority. */
+    /** Explains the status of a check that is not healthy. An action of the host has priority, unless a pause excuses the check. */
     public static Explanation of(CheckReport check) {
+        if (check.excusedBy()
+                .isPresent()) { // The usual advice for a liveness check is a restart, which would end the job.
+            return new Explanation(
+                    describe(check) + "; " + excuse(check.excusedBy().get()), BuiltInReason.PAUSE);
+        }
         Optional<HealthResult> result = check.last().map(CheckOutcome::result);
         return switch (check.status()) {
             case STALE -> new Explanation("the last result is too old", BuiltInReason.STALE);
@@ -59,6 +72,11 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
                                 .or(() -> action(check.status())),
                         result.flatMap(HealthResult::link));
         };
+    }
+
+    /** Says why a failing liveness check does not count. */
+    static String excuse(Pauses.Job job) {
+        return "it does not fail liveness for now, since " + job.label() + " has paused the host";
     }
 
     /** Describes the last result of a check, and what is missing if it has not decided the status yet. */

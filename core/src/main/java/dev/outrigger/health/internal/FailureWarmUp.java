@@ -60,9 +60,14 @@ public final class FailureWarmUp {
         List<CheckReport> checks = new ArrayList<>();
         for (CheckStatus status : CheckStatus.values()) {
             CheckStatus shown = healthy ? CheckStatus.HEALTHY : status;
-            checks.add(check(options, shown, outcome(Optional.empty())));
-            checks.add(check(options, shown, outcome(Optional.of(FailureCode.ERROR))));
+            checks.add(check(options, shown, outcome(Optional.empty()), Optional.empty()));
+            checks.add(check(options, shown, outcome(Optional.of(FailureCode.ERROR)), Optional.empty()));
         }
+        CheckOutcome timedOut = outcome(Optional.of(FailureCode.TIMEOUT));
+        checks.add(
+                healthy
+                        ? check(options, CheckStatus.HEALTHY, timedOut, Optional.empty())
+                        : check(options, CheckStatus.HUNG, timedOut, Optional.of(new Pauses.Job(NAME, NAME))));
         Progress progress = new Progress(0, OptionalLong.of(1), NAME);
         return new HealthReport(
                 0,
@@ -77,7 +82,8 @@ public final class FailureWarmUp {
                 new TrafficRule(CheckScope.LOCAL, true));
     }
 
-    private static CheckReport check(CheckOptions options, CheckStatus status, CheckOutcome last) {
+    private static CheckReport check(
+            CheckOptions options, CheckStatus status, CheckOutcome last, Optional<Pauses.Job> excusedBy) {
         return new CheckReport(
                 NAME,
                 options,
@@ -86,7 +92,8 @@ public final class FailureWarmUp {
                 Optional.empty(),
                 Duration.ZERO,
                 List.of(NAME),
-                CheckTotals.NONE);
+                CheckTotals.NONE,
+                excusedBy);
     }
 
     private static CheckOutcome outcome(Optional<FailureCode> code) {

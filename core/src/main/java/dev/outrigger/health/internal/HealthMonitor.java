@@ -50,6 +50,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final Executor executor;
     private final Optional<DaemonThreadPool> ownExecutor;
     private final List<ScheduledCheck> checks;
+    private final Duration livenessGrace;
     private final MonitoredGates gates;
     private final Optional<ShardProvider> provider;
     private final @Nullable ShardPoller shardPoller;
@@ -96,6 +97,7 @@ public final class HealthMonitor implements AutoCloseable {
         ownExecutor = Optional.ofNullable(own);
         executor = own == null ? requireNonNull(builder.executor) : own;
         checks = builder.scheduledChecks(clock);
+        livenessGrace = builder.livenessGrace;
         gates = builder.monitoredGates();
         provider = Optional.ofNullable(builder.provider);
         shardPoller = builder.shardPoller(clock);
@@ -184,6 +186,16 @@ public final class HealthMonitor implements AutoCloseable {
         synchronized (lock) {
             if (!publisher.add(listener, report)) {
                 requestReport();
+            }
+        }
+    }
+
+    /** Lets the pauses of the node's jobs excuse failing liveness checks of the host. Call it before the start. */
+    public void watch(Pauses pauses) {
+        pauses.useClock(clock::elapsedNanos);
+        synchronized (lock) {
+            for (ScheduledCheck check : checks) {
+                check.watch(pauses, livenessGrace);
             }
         }
     }
@@ -321,6 +333,7 @@ public final class HealthMonitor implements AutoCloseable {
         }
         for (ScheduledCheck check : allChecks()) {
             wait = Math.min(wait, check.nextEventAt() - now);
+            wait = Math.min(wait, check.untilGraceChanges());
             running |= check.isRunning();
         }
         return Math.max(MIN_WAIT, running ? Math.min(wait, MAX_WAIT_DURING_CALLS) : wait);

@@ -12,6 +12,7 @@ import dev.outrigger.naming.Namespace;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,13 @@ import org.jspecify.annotations.Nullable;
 /** Builds a {@link HealthMonitor}. Each setter checks its argument at once. Not thread-safe. */
 public final class HealthMonitorBuilder {
 
+    private static final Duration DEFAULT_LIVENESS_GRACE = Duration.ofMinutes(30);
+
     private final Namespace<AddedCheck> checks = new Namespace<>(NameKind.CHECK);
     private final Namespace<MonitoredGate> gates = new Namespace<>(NameKind.GATE);
     private LibraryNames names = LibraryNames.unchanged();
     String member = "this node";
+    Duration livenessGrace = DEFAULT_LIVENESS_GRACE;
 
     @Nullable
     ShardProvider provider;
@@ -97,6 +101,16 @@ public final class HealthMonitorBuilder {
     /** Sets the name of this node in the log. Default: {@code this node}. */
     public HealthMonitorBuilder member(String nodeId) {
         member = requireNonNull(nodeId, "member");
+        return this;
+    }
+
+    /**
+     * Sets how long {@linkplain HealthMonitor#watch pauses} excuse a failing liveness check at most. Default: 30 minutes.
+     *
+     * @throws IllegalArgumentException if the limit is negative, or longer than 24 hours
+     */
+    public HealthMonitorBuilder livenessGrace(Duration limit) {
+        livenessGrace = Preconditions.requireNotNegative("livenessGrace", limit);
         return this;
     }
 

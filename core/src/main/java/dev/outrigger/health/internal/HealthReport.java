@@ -95,8 +95,8 @@ public record HealthReport(
     }
 
     /**
-     * Returns the liveness verdict: unhealthy when a critical liveness check fails or the monitor is dead; degraded when
-     * any other check fails, or a shard is not healthy or has no leader.
+     * Returns the liveness verdict: unhealthy when a critical liveness check fails without an excuse, or the monitor is dead;
+     * degraded when any other check fails, or a shard is not healthy or has no leader.
      */
     public HealthStatus status() {
         boolean live = monitor != MonitorState.DEAD;
@@ -128,7 +128,7 @@ public record HealthReport(
 
     /**
      * Returns why the node is not ready, as machine-readable codes: {@code starting}, {@code draining}, {@code
-     * gate:NAME}, {@code check:NAME}, {@code shards}, {@code monitor_stalled}. Empty if the node is ready.
+     * gate:NAME}, {@code check:NAME}, {@code pause:ID}, {@code shards}, {@code monitor_stalled}. Empty if the node is ready.
      */
     public List<String> reasons() {
         List<String> reasons = new ArrayList<>();
@@ -146,6 +146,14 @@ public record HealthReport(
         for (CheckReport check : checks) {
             if (check.preventsReadiness()) {
                 reasons.add("check:" + check.name());
+            }
+        }
+        for (CheckReport check : checks) {
+            if (check.preventsReadiness() && check.excusedBy().isPresent()) {
+                String reason = Explanation.PAUSE + check.excusedBy().get().id();
+                if (!reasons.contains(reason)) {
+                    reasons.add(reason);
+                }
             }
         }
         if (!shards.ruleHolds()) {
@@ -219,6 +227,12 @@ public record HealthReport(
         List<String> warnings = new ArrayList<>();
         if (monitor != MonitorState.RUNNING) {
             warnings.add("monitor: it has stalled, so no check runs and this report is old");
+        }
+        for (CheckReport check : checks) {
+            if (check.excusedBy().isPresent()) {
+                warnings.add("check:" + check.name() + ": "
+                        + Explanation.excuse(check.excusedBy().get()));
+            }
         }
         if (shards.fault().isPresent()) {
             warnings.add(

@@ -32,6 +32,13 @@ public final class Preconditions {
         return value;
     }
 
+    static Duration requireNotNegative(String name, Duration value) {
+        if (value.isNegative() || value.compareTo(MAX_DURATION) > 0) {
+            throw new IllegalArgumentException(name + ": " + formatDuration(value) + " (expected: 0 to 24h)");
+        }
+        return value;
+    }
+
     public static int requireAtLeast(int minimum, String name, int value) {
         if (value < minimum) {
             throw new IllegalArgumentException(name + ": " + value + " (expected: >= " + minimum + ")");

@@ -2,6 +2,7 @@ package dev.outrigger.health.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
@@ -38,6 +39,9 @@ final class ScheduledCheck {
 
     /** Computed once: each tick needs it, and {@link Duration} multiplies with big numbers. */
     private final long staleAfterNanos;
+
+    /** Null unless this is a liveness check of the host, on a node whose jobs can pause it. */
+    private @Nullable LivenessGrace grace;
 
     private @Nullable TimedCall<HealthResult> call;
     private boolean overdue;
@@ -76,6 +80,13 @@ final class ScheduledCheck {
         this.dueAt = clock.elapsedNanos();
     }
 
+    /** Lets pauses excuse the failures of this check, if it is a liveness check of the host. */
+    void watch(Pauses pauses, Duration limit) {
+        if (options.kind() == CheckKind.LIVENESS && !(check instanceof LibraryCheck)) {
+            grace = new LivenessGrace(pauses, limit.toNanos(), options.rise());
+        }
+    }
+
     /** Processes all events up to the given active time. Returns whether the report of this check has changed. */
     boolean advance(long now) {
         boolean changed = collectResult(now);
@@ -86,6 +97,11 @@ final class ScheduledCheck {
             status = current;
             totals = totals.plusTransition();
             changed = true;
+        }
+        if (grace != null) {
+            long elapsed = clock.elapsedNanos();
+            changed |= grace.update(status.isFailing(), elapsed);
+            dueAt = grace.nextCallAt(dueAt, elapsed);
         }
         return changed;
     }
@@ -100,12 +116,20 @@ final class ScheduledCheck {
         countedUntil = started.startElapsedNanos();
         dueAt = countedUntil + options.interval().toNanos();
         failAt = now + options.timeout().toNanos();
+        if (grace != null) {
+            grace.onCallStarted();
+        }
         return Optional.of(started);
     }
 
     /** Returns the active time at which {@link #advance} must be called next, unless a call ends before. */
     long nextEventAt() {
         return call == null ? clock.activeNanos() + dueAt - clock.elapsedNanos() : failAt;
+    }
+
+    /** Returns the nanoseconds after which {@link #advance} must be called for the sake of the grace. */
+    long untilGraceChanges() {
+        return grace == null ? Long.MAX_VALUE : grace.untilNextUpdate(clock.elapsedNanos());
     }
 
     boolean isRunning() {
@@ -129,7 +153,8 @@ final class ScheduledCheck {
                 Optional.ofNullable(lastSuccessAt),
                 age,
                 stack,
-                totals);
+                totals,
+                grace == null ? Optional.empty() : grace.excusedBy());
     }
 
     private boolean collectResult(long now) {
@@ -200,6 +225,9 @@ final class ScheduledCheck {
             lastSuccessAt = outcome.time();
         }
         counter.add(outcome.isPassing());
+        if (grace != null) {
+            grace.onOutcome();
+        }
         // A hanging call is counted once per interval, each time with the duration since the last count.
         totals = totals.plusResult(Duration.ofNanos(elapsedNanos - countedUntil));
         countedUntil = elapsedNanos;

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * {@code action} says what, and {@code link} may lead to a page about it. For a reader who may not see details, these are absent, and
  * {@code message} and {@code details} are {@code null}. For other readers, {@code details.stack} of a hung check is the stack of its
  * thread, and that of a check whose last call threw an exception is the stack of the exception.
+ *
+ * <p>While a pause excuses the failure of a liveness check, {@code paused_by} names the job to all readers.
  */
 final class CheckJson {
 
@@ -57,6 +59,7 @@ final class CheckJson {
                 .field("age_ms", JsonSchema.integer().nullable())
                 .field("details", JsonSchema.object().nullable())
                 .field("code", JsonSchema.enumOf(FailureCode.values()).nullable())
+                .optional("paused_by", JsonSchema.string())
                 .optional("action", JsonSchema.string())
                 .optional("link", JsonSchema.string());
     }
@@ -76,6 +79,9 @@ final class CheckJson {
                 .anyField("age_ms", last == null ? null : check.age().toMillis())
                 .anyField("details", full ? details(check) : null)
                 .field("code", code == null ? null : code.label());
+        if (check.excusedBy().isPresent()) {
+            json.field("paused_by", check.excusedBy().get().label());
+        }
         if (full && check.degrades()) {
             writeAction(json, Explanation.of(check));
         }

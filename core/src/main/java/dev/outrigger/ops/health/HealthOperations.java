@@ -43,7 +43,7 @@ final class HealthOperations {
                 withReport(health, OK, "The process is live.", HealthJson.HEALTH)
                         .error(400, "shard_status, limit or after is invalid."),
                 UNAVAILABLE,
-                "A critical liveness check failed, or the checks have not run for a minute.",
+                "A critical liveness check failed outside the grace for a pause, or the checks have not run for a minute.",
                 HealthJson.HEALTH);
         return withWait(
                 withSelection(withResponses, HealthJson.HEALTH).error(404, "A check in ?only= does not exist."));
@@ -72,7 +72,11 @@ final class HealthOperations {
 
     static Operation check() {
         return Operation.of(HEALTH_TAG)
-                .responses(OK, "The check passes.", Response.JSON, CheckJson.NAMED_SCHEMA)
+                .responses(
+                        OK,
+                        "The check passes. For /livez, it may also have no result yet, or be excused by a pause.",
+                        Response.JSON,
+                        CheckJson.NAMED_SCHEMA)
                 .responses(UNAVAILABLE, "The check does not pass.", Response.JSON, CheckJson.NAMED_SCHEMA)
                 .error(404, "The check does not exist.");
     }

@@ -207,8 +207,8 @@ public final class HealthRoutes {
     /**
      * Returns the handler for one check.
      *
-     * @param liveness whether it finds liveness checks only, and a check without a result counts as good; otherwise it
-     *     finds all checks, and a check without a result counts as not good
+     * @param liveness whether it finds liveness checks only, and a check without a result or with an excuse counts as
+     *     good; otherwise it finds all checks, and only one that passes counts as good
      */
     private Handler checkHandler(boolean liveness) {
         return request -> {
@@ -217,7 +217,7 @@ public final class HealthRoutes {
                     .check(request.pathParameter("name"))
                     .filter(found -> !liveness || found.options().kind() == CheckKind.LIVENESS)
                     .orElseThrow(() -> Problem.notFound("No such check").asException());
-            boolean ok = liveness ? !check.status().isFailing() : check.status().isPassing();
+            boolean ok = liveness ? !check.failsUnexcused() : check.status().isPassing();
             return Response.json(ok ? 200 : 503, healthJson.check(check, ok, DetailLevel.of(request)));
         };
     }

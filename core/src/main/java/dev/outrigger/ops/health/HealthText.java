@@ -66,7 +66,10 @@ final class HealthText {
                             .append(check.last().isEmpty() ? "no result yet" : reason(check, detailLevel));
                 case UNHEALTHY, HUNG, STALE -> text.append(" failed: ").append(reason(check, detailLevel));
             }
-            if (!check.status().isPassing() && !decides.test(check)) {
+            // An excused check counts again later, and a warning says so.
+            if (!check.status().isPassing()
+                    && !decides.test(check)
+                    && check.excusedBy().isEmpty()) {
                 text.append(" (").append(title).append(" does not depend on it)");
             }
             text.append('\n');

@@ -1,5 +1,6 @@
 package dev.outrigger.ops.internal;
 
+import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.SidecarContext;
 
@@ -15,6 +16,16 @@ public interface LibraryContext extends SidecarContext {
     static BackupSettings backupSettingsOf(SidecarContext sidecar) {
         return sidecar instanceof LibraryContext own ? own.backupSettings() : BackupSettings.NONE;
     }
+
+    /** Lets pauses excuse the liveness checks of a sidecar, before it starts. A transport of the host runs its own checks. */
+    static void watchIn(SidecarContext sidecar, Pauses pauses) {
+        if (sidecar instanceof LibraryContext own) {
+            own.watch(pauses);
+        }
+    }
+
+    /** Lets pauses excuse the liveness checks of this sidecar. */
+    void watch(Pauses pauses);
 
     /** Returns the settings of backups that this sidecar was given. */
     BackupSettings backupSettings();

@@ -137,6 +137,7 @@ class HealthMetricsTest {
                 Optional.empty(),
                 Duration.ZERO,
                 List.of(),
-                new CheckTotals(results, 2, duration));
+                new CheckTotals(results, 2, duration),
+                Optional.empty());
     }
 }

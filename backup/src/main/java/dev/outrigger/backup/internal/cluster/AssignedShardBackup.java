@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.ListedShard;
 import dev.outrigger.backup.internal.create.ShardBackup;
 import dev.outrigger.backup.internal.create.WrittenObjects;
+import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.series.SeriesBases;
@@ -73,7 +74,8 @@ public final class AssignedShardBackup {
     public ShardBackupResult run() throws Exception {
         fence.requireLocked();
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-        Optional<TableSnapshot> snapshot = context.source().snapshot(request.table());
+        Optional<TableSnapshot> snapshot =
+                JobPauses.callHost(context.source(), () -> context.source().snapshot(request.table()));
         if (snapshot.isEmpty()) {
             return new ShardBackupResult(TableDescription.NONE, List.of(), request.shards());
         }

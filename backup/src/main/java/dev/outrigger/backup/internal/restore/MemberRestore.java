@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -300,14 +301,14 @@ public final class MemberRestore {
     private void commitOrRepeat(RestorePlan plan, PlannedTable table) throws Exception {
         StagedTable staged = staged(plan, table, plan.replaces());
         try {
-            context.target().commit(staged);
+            commit(staged);
         } catch (TableExistsException e) {
             throw e;
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
             LOG.warn("Restore {}: table {} was not put in place; one more attempt", plan.restore(), table.target(), e);
             try {
-                context.target().commit(staged);
+                commit(staged);
             } catch (Exception again) {
                 Interrupts.throwIfInterrupted(again);
                 if (!wasCommitted(plan, table)) {
@@ -333,12 +334,19 @@ public final class MemberRestore {
                 fetchLostShards(plan.get(), table.get(), control);
             }
             // Always allows replacement: the members decided that when the table went live.
-            context.target().commit(staged(plan.get(), table.get(), true));
+            commit(staged(plan.get(), table.get(), true));
             control.log("table " + key.table() + " is in place here");
         }
         context.target().drop(key.restore(), key.table());
         plans.update(key.restore(), current -> current.with(key.table(), live -> live.withSwapped(self)));
         metadataCache.remove(key);
+    }
+
+    private void commit(StagedTable staged) throws Exception {
+        JobPauses.callHost(context.target(), () -> {
+            context.target().commit(staged);
+            return true;
+        });
     }
 
     private boolean isInPlace(RestorePlan plan, PlannedTable table) throws Exception {

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.task;
 import dev.outrigger.backup.internal.task.TaskRefusedException.Reason;
 import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.concurrent.RepeatingThread;
+import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
@@ -56,6 +57,7 @@ public final class TaskQueue implements AutoCloseable {
 
     private final TaskIndex index;
     private final TaskEventLogs eventLogs = new TaskEventLogs();
+    private final Pauses pauses = new Pauses();
     private final TaskTypes types;
     private final TaskWorkers workers;
     private final RepeatingThread timer =
@@ -83,7 +85,7 @@ public final class TaskQueue implements AutoCloseable {
         this.workers = new TaskWorkers(
                 index,
                 types,
-                new TaskRunner(new Backoff(settings.random)),
+                new TaskRunner(new Backoff(settings.random), pauses),
                 new TaskWorkers.Settings(index.newId().value(), settings.workers, executor, timer::wake));
         this.maxPending = settings.maxPending;
         this.savedOnRetry = settings.savedOnRetry;
@@ -94,6 +96,11 @@ public final class TaskQueue implements AutoCloseable {
     /** Returns the builder of a queue. A process has one queue for a store. */
     public static TaskQueueBuilder builder(TaskStore store) {
         return new TaskQueueBuilder(store);
+    }
+
+    /** Returns where the tasks record that they pause the host. */
+    public Pauses pauses() {
+        return pauses;
     }
 
     /** Adds a type as {@link TaskQueueBuilder#type} does, for a handler that needs the queue. Called before {@link #start}. */

@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.task;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;
@@ -24,6 +26,7 @@ final class TaskRunner {
     private static final int LOGGED_WAITS = 12;
 
     private final Backoff backoff;
+    private final Pauses pauses;
 
     /** Computes the next version of a task at the end of an attempt. */
     @FunctionalInterface
@@ -32,14 +35,17 @@ final class TaskRunner {
         Task apply(Task task, Instant now);
     }
 
-    TaskRunner(Backoff backoff) {
+    TaskRunner(Backoff backoff, Pauses pauses) {
         this.backoff = backoff;
+        this.pauses = pauses;
     }
 
     /** Runs a handler for one attempt. */
     Outcome run(TaskHandler handler, TaskAttempt attempt) {
         try {
-            TaskResult result = requireNonNull(handler.run(attempt), "result");
+            Pauses.Job job = new Pauses.Job(
+                    attempt.task().type() + " job", attempt.task().id().value());
+            TaskResult result = requireNonNull(new JobPauses(pauses, job).runJob(() -> handler.run(attempt)), "result");
             return (task, now) -> TaskTransitions.completed(task, result, now);
         } catch (TaskFailure e) {
             return outcomeOfFailure(attempt, e);

@@ -12,6 +12,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskState;
@@ -104,6 +105,11 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     @Override
     public void setMissingTables(Map<RestoreId, Set<TableName>> tables) {
         services.restoreGate().replaceAll(tables);
+    }
+
+    @Override
+    public Pauses pauses() {
+        return services.queue().pauses();
     }
 
     @Override

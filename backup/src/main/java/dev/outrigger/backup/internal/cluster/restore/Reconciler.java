@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.cluster.restore;
 import dev.outrigger.backup.internal.cluster.restore.RestoreWorkers.Kind;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -17,6 +18,7 @@ import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -101,6 +103,9 @@ public final class Reconciler {
         /** Sets which tables are missing on this node until a restore brings them back. */
         void setMissingTables(Map<RestoreId, Set<TableName>> tables);
 
+        /** Returns where the work of this node records that it pauses the host. */
+        Pauses pauses();
+
         /** Tells whether this node is storing the plan or recording the job of a restore. */
         boolean isBeingSubmitted(RestoreId restore);
 
@@ -184,7 +189,7 @@ public final class Reconciler {
                 case STAGING, STAGED -> stage(plan, table, key);
                 case LIVE -> {
                     if (table.hasPendingSwap(placement.self())) {
-                        workers.start(key, Kind.SWAP, control -> memberRestore.swap(key, control));
+                        workers.start(key, Kind.SWAP, control -> swap(key, control));
                     }
                 }
                 case FAILED -> {
@@ -195,6 +200,14 @@ public final class Reconciler {
                 case SKIPPED -> {}
             }
         }
+    }
+
+    /** The pause bears the id of the restore, since only the coordinator has a job for it. */
+    private void swap(Staging key, JobControl control) throws Exception {
+        new JobPauses(node.pauses(), new Pauses.Job("restore", key.restore().value())).runJob(() -> {
+            memberRestore.swap(key, control);
+            return true;
+        });
     }
 
     private void stage(RestorePlan plan, PlannedTable table, Staging key) throws IOException {

@@ -23,6 +23,7 @@ import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.health.internal.Pauses;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -273,6 +274,11 @@ public final class ClusterRestoreFixture {
         public void setMissingTables(Map<RestoreId, Set<TableName>> now) {
             missingTables.clear();
             missingTables.putAll(now);
+        }
+
+        @Override
+        public Pauses pauses() {
+            return new Pauses();
         }
 
         @Override

@@ -1,0 +1,113 @@
+package dev.outrigger.health.internal;
+
+import dev.outrigger.health.internal.Pauses.Pause;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a {@linkplain Pauses pause} excuses the failure of one liveness check. A pause covers the check until {@code rise} calls
+ * that began after the pause have a result.
+ *
+ * <pre>
+ *   not failing ── fails while covered ──▶ excused ── no longer covered, or the deadline ──▶ dead
+ *        └──────── fails otherwise ────────────────────────────────────────────────────────▶ dead
+ * </pre>
+ *
+ * <p>Only a check that passes returns to the start. So no further pause moves the deadline, and none revives a dead check. The deadline is
+ * the limit after the beginning of the pause in which the check has started to fail.
+ *
+ * <p>Guarded by the lock of the monitor.
+ */
+final class LivenessGrace {
+
+    /** Nothing tells the monitor that a pause has ended, so it looks this often while a check is excused. */
+    private static final long POLL_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final Pauses pauses;
+    private final long limitNanos;
+    private final int rise;
+
+    private long seenEndCount;
+    private long endCountAtCall;
+
+    /** How many calls the check still gets after the pause that ended last. */
+    private int callsLeft;
+
+    private boolean wasFailing;
+
+    /** Elapsed time. */
+    private long deadline;
+
+    private Optional<Pauses.Job> excusedBy = Optional.empty();
+
+    LivenessGrace(Pauses pauses, long limitNanos, int rise) {
+        this.pauses = pauses;
+        this.limitNanos = limitNanos;
+        this.rise = rise;
+    }
+
+    /** Returns the job whose pause excuses the failure. */
+    Optional<Pauses.Job> excusedBy() {
+        return excusedBy;
+    }
+
+    void onCallStarted() {
+        endCountAtCall = pauses.endCount();
+    }
+
+    /** Counts a result, or a further interval of a call that hangs, unless a pause has ended since the call began. */
+    void onOutcome() {
+        noteEndedPauses();
+        if (endCountAtCall == seenEndCount && callsLeft > 0) {
+            callsLeft--;
+        }
+    }
+
+    /** Applies the status of the check at an elapsed time. Returns whether {@link #excusedBy} has changed. */
+    boolean update(boolean failing, long now) {
+        Optional<Pauses.Job> before = excusedBy;
+        boolean dead = wasFailing && before.isEmpty();
+        Pause pause = failing && !dead ? coveringPause(now) : null;
+        if (pause != null && !wasFailing) {
+            deadline = pause.beganAt + limitNanos;
+        }
+        excusedBy = pause != null && now - deadline < 0 ? Optional.of(pause.job) : Optional.empty();
+        wasFailing = failing;
+        return !excusedBy.equals(before);
+    }
+
+    /** Returns when the next call is due. That is earlier if the calls after the pause would not fit before the deadline. */
+    long nextCallAt(long dueAt, long now) {
+        if (excusedBy.isEmpty() || isRecent(pauses.newestOpen(), now)) {
+            return dueAt;
+        }
+        return now + Math.min(dueAt - now, (deadline - now) / (callsLeft + 1L));
+    }
+
+    /** Returns the nanoseconds after which {@link #update} must be called again. */
+    long untilNextUpdate(long now) {
+        return excusedBy.isPresent() ? Math.min(POLL_INTERVAL, deadline - now) : Long.MAX_VALUE;
+    }
+
+    /** Returns the newest pause that covers the check. */
+    private @Nullable Pause coveringPause(long now) {
+        Pause open = pauses.newestOpen(); // First, so that a pause that ends just now is seen either way.
+        noteEndedPauses();
+        Pause ended = callsLeft > 0 ? pauses.lastEnded() : null;
+        Pause newest = open == null || (ended != null && ended.beganAt - open.beganAt > 0) ? ended : open;
+        return isRecent(newest, now) ? newest : null;
+    }
+
+    private boolean isRecent(@Nullable Pause pause, long now) {
+        return pause != null && now - pause.beganAt < limitNanos;
+    }
+
+    private void noteEndedPauses() {
+        long endCount = pauses.endCount();
+        if (endCount != seenEndCount) {
+            seenEndCount = endCount;
+            callsLeft = rise;
+        }
+    }
+}
