@@ -298,6 +298,7 @@ public final class Backups implements Extension, AutoCloseable {
 
     private List<Route> routes(SidecarContext sidecar) {
         names = LibraryContext.namesIn(sidecar);
+        LibraryContext.watchIn(sidecar, queue.pauses());
         // Not in a start hook: requests and the hooks of the host may come before that.
         compareSettings(LibraryContext.backupSettingsOf(sidecar));
         JobResponse jobs = new JobResponse(queue, sidecar, () -> started);

@@ -87,6 +87,7 @@ final class SettingsInEffect {
                     ADDRESS,
                     PORT,
                     DRAIN_SECONDS,
+                    LIVENESS_GRACE,
                     TOKEN_FILE,
                     CERTIFICATE_FILE,
                     KEY_FILE,

@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.host.OpenLayouts;
 import dev.outrigger.backup.internal.host.RestoredTree;
 import dev.outrigger.backup.internal.host.TableException;
@@ -15,6 +16,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogQueue;
 import java.io.Closeable;
@@ -487,7 +489,12 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private void revert(Staging staged) throws IOException {
         TableExchange exchange = exchange(staged.restore(), staged.table());
         if (failedExchanges.contains(staged)) {
-            closeAndUndo(staged.table(), exchange);
+            Pauses.Pause pause = JobPauses.current().begin();
+            try {
+                closeAndUndo(staged.table(), exchange);
+            } finally {
+                pause.end();
+            }
             failedExchanges.remove(staged);
         } else {
             exchange.recover();

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -113,7 +114,7 @@ public final class BackupSnapshots implements AutoCloseable {
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         Map<TableName, TableSnapshot> taken;
         try {
-            taken = context.source().snapshots(tables);
+            taken = JobPauses.callHost(context.source(), () -> context.source().snapshots(tables));
         } catch (OutOfMemoryError e) {
             throw e; // The next attempt can take them together.
         } catch (Exception | Error e) {
@@ -150,7 +151,8 @@ public final class BackupSnapshots implements AutoCloseable {
         }
         if (!open.containsKey(table)) {
             Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-            Optional<TableSnapshot> snapshot = context.source().snapshot(table);
+            Optional<TableSnapshot> snapshot =
+                    JobPauses.callHost(context.source(), () -> context.source().snapshot(table));
             if (snapshot.isPresent()) {
                 add(table, snapshot.get(), now, context.parallelShards());
             }
