@@ -25,13 +25,21 @@ spec:
       terminationGracePeriodSeconds: 300
       enableServiceLinks: false
       securityContext:
-        runAsUser: 1000
+        runAsNonRoot: true
+        runAsUser: 1000 # the image's user, who owns the directory to which the start script writes the configuration
+        runAsGroup: 1000
         fsGroup: 1000
+        seccompProfile:
+          type: RuntimeDefault
       initContainers:
         - name: agent
           image: outrigger-agent:latest # in your registry
           imagePullPolicy: IfNotPresent
           command: [cp, /outrigger-agent.jar, /agent/]
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
           volumeMounts:
             - name: agent
               mountPath: /agent
@@ -103,6 +111,10 @@ spec:
           resources:
             requests:
               memory: 2Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
           volumeMounts:
             - name: agent
               mountPath: /agent
