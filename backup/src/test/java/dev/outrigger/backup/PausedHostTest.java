@@ -125,6 +125,20 @@ class PausedHostTest {
     }
 
     @Test
+    void aCheckpointIsNoPause() throws Exception {
+        DirectoryTables.Checkpoint checkpoint = (table, copy) -> {
+            stopServing();
+            TestFiles.write(copy.resolve("file"), "one");
+        };
+        start(closing().checkpoint(checkpoint), false);
+
+        run("/backup", "");
+
+        assertThat(excuses).containsExactly("none");
+        assertThat(wasDead).isTrue();
+    }
+
+    @Test
     void theUndoOfAFailedRestoreIsPartOfThePause() throws Exception {
         start(closing(), false);
         run("/backup", "");
