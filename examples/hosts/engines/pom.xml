@@ -13,7 +13,7 @@
     <artifactId>outrigger-host-engines</artifactId>
 
     <name>Outrigger Hosts: storage engines</name>
-    <description>Backs up the directories of SQLite, H2, Lucene, RocksDB and a segment log while they write</description>
+    <description>Backs up the directories of SQLite, Derby, H2, Lucene, RocksDB and a segment log while they write</description>
 
     <dependencies>
         <dependency>
@@ -39,6 +39,13 @@
             <groupId>org.apache.lucene</groupId>
             <artifactId>lucene-core</artifactId>
             <version>9.12.3</version>
+            <scope>test</scope>
+        </dependency>
+        <!-- The last that runs on Java 17. -->
+        <dependency>
+            <groupId>org.apache.derby</groupId>
+            <artifactId>derby</artifactId>
+            <version>10.16.1.1</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -72,4 +79,18 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <systemPropertyVariables>
+                        <derby.stream.error.file>${project.build.directory}/derby.log</derby.stream.error.file>
+                    </systemPropertyVariables>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
 </project>

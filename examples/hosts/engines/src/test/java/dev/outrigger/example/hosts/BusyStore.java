@@ -1,5 +1,7 @@
 package dev.outrigger.example.hosts;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import dev.outrigger.backup.spi.TableName;
@@ -7,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,10 +30,10 @@ final class BusyStore {
     final Lock lock = new ReentrantLock(true);
 
     final AtomicLong acknowledged = new AtomicLong();
-    final AtomicLong longestWaitNanos = new AtomicLong();
-    final AtomicInteger closings = new AtomicInteger();
+    final AtomicInteger closeCalls = new AtomicInteger();
     final Set<String> lostLocks = ConcurrentHashMap.newKeySet();
 
+    private final AtomicLong longestWaitNanos = new AtomicLong();
     private final Engine engine;
     private final Path data;
     private final Condition opened = lock.newCondition();
@@ -47,6 +50,10 @@ final class BusyStore {
 
     DirectoryTablesBuilder tables() {
         return DirectoryTables.builder(data, this::close, this::open);
+    }
+
+    Path directory(TableName name) {
+        return data.resolve(name.value());
     }
 
     /** Opens the table, fills it with some thousand records, and starts to write. */
@@ -72,12 +79,12 @@ final class BusyStore {
     }
 
     private void close(TableName name) throws Exception {
+        closeCalls.incrementAndGet();
         lock.lock();
         try {
             if (name.value().equals(LIVE) && table != null) {
                 table.close();
                 table = null;
-                closings.incrementAndGet();
             }
         } finally {
             lock.unlock();
@@ -92,8 +99,9 @@ final class BusyStore {
                 while (table == null) {
                     opened.await();
                 }
-                longestWaitNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
                 table.write(acknowledged.get(), 1, this::beforeCommit);
+                // Includes the write itself, since a checkpoint makes it wait inside the engine or for the disk.
+                longestWaitNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
                 acknowledged.incrementAndGet();
             } finally {
                 lock.unlock();
@@ -128,9 +136,11 @@ final class BusyStore {
         return locks.stream().anyMatch(line -> line.contains(inode));
     }
 
-    /** Returns whether a later write has succeeded, or the writer has failed. */
-    boolean hasWrittenSince(long count) {
-        return acknowledged.get() > count || writer.isDone();
+    /** Waits until another write has succeeded, or the writer has failed. Returns the longest time that a write took since the last call. */
+    Duration awaitWrite() {
+        long count = acknowledged.get();
+        await().pollInterval(EngineNode.POLL).until(() -> acknowledged.get() > count || writer.isDone());
+        return Duration.ofNanos(longestWaitNanos.getAndSet(0));
     }
 
     /** Stops the writer and closes the table. Throws what the writer has thrown. */

@@ -3,13 +3,22 @@ package dev.outrigger.example.hosts;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.concurrent.locks.Lock;
 
 /** A storage engine with one table of records, whose ids count from 0. */
 interface Engine {
 
-    /** Adds the settings of the manual. */
-    DirectoryTablesBuilder recipe(DirectoryTablesBuilder tables, Lock lock);
+    /** Returns the tables of the store with the settings of the manual. */
+    DirectoryTablesBuilder recipe(BusyStore store);
+
+    /** Returns the tables of the store with the settings that the recipe is compared with. They close the engine for each backup. */
+    default DirectoryTablesBuilder closing(BusyStore store) {
+        return store.tables();
+    }
+
+    /** Tells whether the recipe lets the engine write a checkpoint. */
+    default boolean hasCheckpoint() {
+        return false;
+    }
 
     /** Opens a table, or creates it in an empty directory. */
     Table open(Path directory) throws Exception;

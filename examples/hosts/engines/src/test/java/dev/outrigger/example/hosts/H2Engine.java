@@ -8,14 +8,13 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.concurrent.locks.Lock;
 import org.h2.mvstore.MVStoreTool;
 
 final class H2Engine extends SqlEngine {
 
     @Override
-    public DirectoryTablesBuilder recipe(DirectoryTablesBuilder tables, Lock lock) {
-        return Recipes.h2(tables, lock);
+    public DirectoryTablesBuilder recipe(BusyStore store) {
+        return Recipes.h2(store.tables(), store.lock);
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.StoredField;
 import org.apache.lucene.index.CheckIndex;
@@ -23,8 +22,8 @@ import org.apache.lucene.util.BytesRef;
 final class LuceneEngine implements Engine {
 
     @Override
-    public DirectoryTablesBuilder recipe(DirectoryTablesBuilder tables, Lock lock) {
-        return Recipes.lucene(tables, lock);
+    public DirectoryTablesBuilder recipe(BusyStore store) {
+        return Recipes.lucene(store.tables(), store.lock);
     }
 
     @Override

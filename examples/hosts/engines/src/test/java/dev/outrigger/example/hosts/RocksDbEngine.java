@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.concurrent.locks.Lock;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -16,15 +17,32 @@ import org.rocksdb.WriteOptions;
 /** Flushes and compacts often, in the background and without the lock of the host. */
 final class RocksDbEngine implements Engine {
 
+    private final Map<Path, RocksDB> databases = new ConcurrentHashMap<>();
+
     @Override
-    public DirectoryTablesBuilder recipe(DirectoryTablesBuilder tables, Lock lock) {
-        return Recipes.rocksDb(tables, lock);
+    public DirectoryTablesBuilder recipe(BusyStore store) {
+        return Recipes.rocksDb(store.tables(), table -> databases.get(store.directory(table)));
+    }
+
+    @Override
+    public DirectoryTablesBuilder closing(BusyStore store) {
+        return store.tables()
+                .writeLock(table -> store.lock)
+                .appendOnly(file -> file.endsWith(".sst"))
+                .changedInPlace(file -> !file.endsWith(".sst"))
+                .excluded(file -> file.startsWith("LOG"));
+    }
+
+    @Override
+    public boolean hasCheckpoint() {
+        return true;
     }
 
     @Override
     public Table open(Path directory) throws RocksDBException {
         Options options = new Options().setCreateIfMissing(true).setWriteBufferSize(1 << 20);
         RocksDB database = RocksDB.open(options, directory.toString());
+        databases.put(directory, database);
         return new Table() {
             @Override
             public void write(long firstId, int count, Runnable beforeCommit) throws RocksDBException {
@@ -40,6 +58,7 @@ final class RocksDbEngine implements Engine {
 
             @Override
             public void close() {
+                databases.remove(directory);
                 database.close();
                 options.close();
             }

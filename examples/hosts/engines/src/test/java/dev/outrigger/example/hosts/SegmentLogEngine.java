@@ -13,7 +13,6 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.locks.Lock;
 
 /** Like the log of Kafka: segments that are written at a position rather than opened for appending, and an index that is mapped. */
 final class SegmentLogEngine implements Engine {
@@ -21,8 +20,8 @@ final class SegmentLogEngine implements Engine {
     private static final int SEGMENT_RECORDS = 4_000;
 
     @Override
-    public DirectoryTablesBuilder recipe(DirectoryTablesBuilder tables, Lock lock) {
-        return Recipes.segmentLog(tables, lock);
+    public DirectoryTablesBuilder recipe(BusyStore store) {
+        return Recipes.segmentLog(store.tables(), store.lock);
     }
 
     @Override

@@ -16,12 +16,20 @@ abstract class SqlEngine implements Engine {
 
     abstract void checkIntegrity(Path directory) throws Exception;
 
+    /** Creates the tables {@code records} and {@code counter}, unless they exist. */
+    void createTables(Statement statement) throws SQLException {
+        statement.execute("CREATE TABLE IF NOT EXISTS records (id BIGINT PRIMARY KEY, content VARBINARY(1000))");
+        statement.execute("CREATE TABLE IF NOT EXISTS counter AS SELECT CAST(0 AS BIGINT) AS total");
+    }
+
+    /** Stops an engine that keeps running without a connection. */
+    void shutDown(Path directory) {}
+
     @Override
     public Table open(Path directory) throws SQLException {
         Connection connection = connect(directory);
         try (Statement statement = connection.createStatement()) {
-            statement.execute("CREATE TABLE IF NOT EXISTS records (id BIGINT PRIMARY KEY, content VARBINARY(1000))");
-            statement.execute("CREATE TABLE IF NOT EXISTS counter AS SELECT CAST(0 AS BIGINT) AS total");
+            createTables(statement);
         }
         connection.setAutoCommit(false);
         return new Table() {
@@ -43,6 +51,7 @@ abstract class SqlEngine implements Engine {
             @Override
             public void close() throws SQLException {
                 connection.close();
+                shutDown(directory);
             }
         };
     }
@@ -61,6 +70,8 @@ abstract class SqlEngine implements Engine {
             ResultSet counter = statement.executeQuery("SELECT total FROM counter");
             assertThat(counter.next()).isTrue();
             assertThat(counter.getLong(1)).isEqualTo(count);
+        } finally {
+            shutDown(directory);
         }
         return count;
     }

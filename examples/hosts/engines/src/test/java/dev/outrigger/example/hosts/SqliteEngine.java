@@ -9,7 +9,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.concurrent.locks.Lock;
 
 final class SqliteEngine extends SqlEngine {
 
@@ -20,14 +19,27 @@ final class SqliteEngine extends SqlEngine {
     }
 
     @Override
-    public DirectoryTablesBuilder recipe(DirectoryTablesBuilder tables, Lock lock) {
-        return Recipes.sqlite(tables, lock);
+    public DirectoryTablesBuilder recipe(BusyStore store) {
+        return Recipes.sqlite(store.tables(), table -> store.directory(table).resolve("app.db"));
+    }
+
+    @Override
+    public DirectoryTablesBuilder closing(BusyStore store) {
+        return store.tables()
+                .writeLock(table -> store.lock)
+                .changedInPlace(file -> true)
+                .excluded(file -> file.endsWith("-shm"));
+    }
+
+    @Override
+    public boolean hasCheckpoint() {
+        return true;
     }
 
     @Override
     Connection connect(Path directory) throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:sqlite:" + directory.resolve("app.db") + "?journal_mode=" + journalMode);
+                "jdbc:sqlite:" + directory.resolve("app.db") + "?busy_timeout=60000&journal_mode=" + journalMode);
     }
 
     @Override
