@@ -126,7 +126,7 @@ class PieceRequestsTest {
     void piecesThatNoListingHasAreAskedForAndUsedAgain() throws Exception {
         start(settings -> settings);
         at.addLargeTable();
-        s3.fault = call -> Optional.of(FakeS3.Answer.xml("<ListBucketResult></ListBucketResult>"))
+        s3.fault = call -> Optional.of(FakeS3.Answer.xml("<ListBucketResult><KeyCount>0</KeyCount></ListBucketResult>"))
                 .filter(any -> call.query().getOrDefault("prefix", "").matches("kv/pieces/\\w+~.*"));
         backUp("b1");
         List<String> large = largePieces();

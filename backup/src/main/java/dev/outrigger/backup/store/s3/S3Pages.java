@@ -96,6 +96,7 @@ final class S3Pages {
     private ListObjectsV2Response nextPage() throws IOException {
         Position position = next.orElseThrow();
         ListObjectsV2Response page = request(position);
+        requireListing(page);
         next = Boolean.TRUE.equals(page.isTruncated()) ? Optional.of(position.next(page)) : Optional.empty();
         if (next.isEmpty() && position.token().isPresent() && isEmpty(page)) {
             // The store has announced more. It may have misread its own token, so the last key must confirm the end.
@@ -109,6 +110,14 @@ final class S3Pages {
                     "ListObjectsV2: a listing is cut, and its next page brings nothing new (expected: all names)");
         }
         return page;
+    }
+
+    /** The SDK reads an empty answer or a web page as a listing without names. A location would then seem to have no backups. */
+    private void requireListing(ListObjectsV2Response page) throws StoreException {
+        if (isEmpty(page) && page.name() == null && page.isTruncated() == null && page.keyCount() == null) {
+            throw bucket.failure(
+                    Kind.WAIT, "ListObjectsV2: the answer is no listing (expected: the endpoint of an object store)");
+        }
     }
 
     private static boolean isEmpty(ListObjectsV2Response page) {

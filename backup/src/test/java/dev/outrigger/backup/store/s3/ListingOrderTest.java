@@ -98,6 +98,15 @@ class ListingOrderTest {
     }
 
     @Test
+    void theAnswerOfAnotherServerIsNoEmptyListing() {
+        for (String body : List.of("", "<html><body>Welcome</body></html>", "<ListAllMyBucketsResult/>")) {
+            server.fault = call -> Optional.of(Answer.xml(body));
+
+            assertThatThrownBy(this::all).hasMessageContaining("the answer is no listing");
+        }
+    }
+
+    @Test
     void aStoreThatMisreadsItsTokenIsAskedByName() throws IOException {
         listAs("a b c d e f g", true);
         var pages = server.fault;

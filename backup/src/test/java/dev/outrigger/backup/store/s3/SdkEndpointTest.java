@@ -1,6 +1,5 @@
 package dev.outrigger.backup.store.s3;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -171,7 +170,7 @@ class SdkEndpointTest {
     void anEmptyNameTakesTheKeysOfTheDefaultProfile() throws Exception {
         Files.writeString(home.resolve("config"), "[default]\naws_access_key_id = id\naws_secret_access_key = key\n");
         try (FakeS3 s3 = new FakeS3()) {
-            s3.answer(".*", new Answer(200, Map.of(), "<ListBucketResult/>".getBytes(UTF_8)));
+            s3.answer(".*", Answer.xml("<ListBucketResult><KeyCount>0</KeyCount></ListBucketResult>"));
 
             list(S3Settings.builder(), "AWS_PROFILE= AWS_ENDPOINT_URL=" + s3.endpoint());
 
