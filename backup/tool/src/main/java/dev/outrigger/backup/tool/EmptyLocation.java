@@ -15,15 +15,17 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Makes sure that a location has no backups at all, before a node may start without data. Unfinished and deleted backups are none. Used by
  * one thread, once.
  */
 final class EmptyLocation {
+
+    private static final Pattern VARIABLE = Pattern.compile("\\$[({A-Z]");
 
     private final OpenLocation at;
     private final BackupRepository repository;
@@ -45,11 +47,22 @@ final class EmptyLocation {
      */
     static List<String> require(OpenLocation at, WriterName writer) throws IOException {
         EmptyLocation location = new EmptyLocation(at, at.repository());
+        location.requireExpanded();
         location.requireNoManifest(writer);
         location.requireReadableLocks();
         location.requireNoTraces();
         location.requireNoneBelow();
         return location.locked.stream().map(BackupId::clientId).toList();
+    }
+
+    /** Kubernetes passes on as it is what it cannot expand. That prefix would be empty at every start, whatever the node has backed up. */
+    private void requireExpanded() {
+        if (VARIABLE.matcher(at.location().toString()).find()) {
+            throw new ToolException(
+                    ExitCode.USAGE,
+                    "LOCATION: " + at.location() + " has a variable that was not expanded (expected: its value;"
+                            + " Kubernetes expands only $(NAME), and only if this container has that variable)");
+        }
     }
 
     private void requireNoManifest(WriterName writer) throws IOException {
@@ -109,20 +122,15 @@ final class EmptyLocation {
 
     /** A lifecycle rule or an incomplete copy leaves files whose manifest is gone. Their data may still be the only copy. */
     private void requireNoTraces() throws IOException {
-        NavigableSet<String> traces = new TreeSet<>();
         repository.forEach((file, object) -> {
             if (isTrace(file)) {
-                keepFirst(traces, object.name().value());
+                throw trace(object.name().value());
             }
         });
-        if (traces.isEmpty() && explained.isEmpty()) {
-            repository.pieces().forEach((piece, bytes) -> keepFirst(traces, "pieces/"));
-        }
-        if (!traces.isEmpty()) {
-            throw new ToolException(
-                    ExitCode.DAMAGED,
-                    at.location() + " has files of backups whose manifests are missing, such as " + traces.first()
-                            + ". Put the manifests back. To start without data, use an empty location");
+        if (explained.isEmpty()) {
+            repository.pieces().forEach((piece, bytes) -> {
+                throw trace("pieces/");
+            });
         }
     }
 
@@ -140,10 +148,11 @@ final class EmptyLocation {
         return explained.isEmpty() && !(file instanceof KeepRecordName);
     }
 
-    private static void keepFirst(Set<String> traces, String name) {
-        if (traces.isEmpty()) {
-            traces.add(name);
-        }
+    private ToolException trace(String name) {
+        return new ToolException(
+                ExitCode.DAMAGED,
+                at.location() + " has files of backups whose manifests are missing, such as " + name
+                        + ". Put the manifests back. To start without data, use an empty location");
     }
 
     private void requireNoneBelow() throws IOException {
