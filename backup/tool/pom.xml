@@ -15,7 +15,7 @@
     <artifactId>outrigger-backup-tool</artifactId>
 
     <name>Outrigger Backup Tool</name>
-    <description>Lists, verifies and extracts backups without a node</description>
+    <description>Lists, verifies, extracts and restores backups without a node</description>
 
     <properties>
         <skipPublishing>false</skipPublishing>

@@ -1,10 +1,16 @@
 package dev.outrigger.backup.directory;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.outrigger.backup.internal.host.StoppedTables;
+import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.log.Log;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,10 +40,43 @@ final class DataDirectoryLock implements Closeable {
      *
      * @param own the real path of the directory of the library
      * @param shown the path in messages
-     * @throws IOException if another process has it
+     * @throws IOException if another process has it, or the backup tool has left a restore unfinished
      */
     static Optional<DataDirectoryLock> take(Path own, Path shown) throws IOException {
-        Path path = own.resolve("lock");
+        Optional<DataDirectoryLock> lock = tryTake(own, shown);
+        // Only now, so that no tool can begin a restore after the check.
+        if (Files.exists(UnfinishedRestore.file(own), NOFOLLOW_LINKS)) {
+            if (lock.isPresent()) {
+                lock.get().close();
+            }
+            throw new IOException("Cannot open the tables in " + shown + ". " + describeUnfinished(own));
+        }
+        if (lock.isPresent()) {
+            deleteStaged(own);
+        }
+        return lock;
+    }
+
+    private static String describeUnfinished(Path own) {
+        String unreadable = "The backup tool has not finished a restore. Run its command restore again";
+        try {
+            return UnfinishedRestore.read(own).map(record -> record.describe(own)).orElse(unreadable);
+        } catch (IOException e) {
+            return unreadable;
+        }
+    }
+
+    /** Frees the space of a restore by the tool that the operator has given up. */
+    private static void deleteStaged(Path own) {
+        try {
+            FileTree.delete(UnfinishedRestore.staging(own));
+        } catch (IOException e) {
+            LOG.warn("Cannot delete {}, which the backup tool has left. Delete it", UnfinishedRestore.staging(own), e);
+        }
+    }
+
+    private static Optional<DataDirectoryLock> tryTake(Path own, Path shown) throws IOException {
+        Path path = own.resolve(StoppedTables.LOCK);
         synchronized (HELD) {
             try {
                 DurableFile.createDirectories(own);
@@ -59,7 +98,7 @@ final class DataDirectoryLock implements Closeable {
 
     /** Fails if another process has the lock. */
     static void requireFree(Path own, Path shown) throws IOException {
-        Optional<DataDirectoryLock> lock = take(own, shown);
+        Optional<DataDirectoryLock> lock = tryTake(own, shown);
         if (lock.isPresent()) {
             lock.get().close();
         }

@@ -47,6 +47,15 @@ final class SingleDirectory extends DataDirectory {
     private final Map<Path, String> reserved = new ConcurrentHashMap<>();
 
     static SingleDirectory open(DirectoryTablesBuilder settings) throws IOException {
+        return open(settings, true);
+    }
+
+    /** Creates nothing. */
+    static SingleDirectory find(DirectoryTablesBuilder settings) throws IOException {
+        return open(settings, false);
+    }
+
+    private static SingleDirectory open(DirectoryTablesBuilder settings, boolean createsParent) throws IOException {
         Path directory = resolve(settings.root);
         Path parent = directory.getParent();
         if (parent == null || (Files.exists(directory) && !Files.isDirectory(directory))) {
@@ -58,6 +67,9 @@ final class SingleDirectory extends DataDirectory {
                     + ", which is missing (expected: its volume is mounted, and that directory exists)");
         }
         try {
+            if (!createsParent && Files.notExists(parent)) {
+                return new SingleDirectory(settings, directory, ownBeside(directory));
+            }
             DurableFile.createDirectories(parent);
             return new SingleDirectory(settings, directory, chooseOwn(settings, parent, directory));
         } catch (FileSystemException e) {
@@ -85,8 +97,19 @@ final class SingleDirectory extends DataDirectory {
         return path;
     }
 
+    /** Returns the usual place for the files of the library. */
+    static Path ownBeside(Path directory) {
+        return directory.resolveSibling("." + directory.getFileName() + OWN);
+    }
+
+    /** Tells whether a path is that place for some directory. */
+    static boolean isOwnBeside(Path path) {
+        String name = String.valueOf(path.getFileName());
+        return name.startsWith(".") && name.endsWith(OWN) && !name.equals(OWN);
+    }
+
     private static Path chooseOwn(DirectoryTablesBuilder settings, Path parent, Path directory) throws IOException {
-        Path beside = parent.resolve("." + directory.getFileName() + OWN);
+        Path beside = ownBeside(directory);
         Path within = directory.resolve(OWN);
         boolean exists = Files.exists(beside, NOFOLLOW_LINKS); // It may have the table of an interrupted restore.
         if (MountPoints.read(settings.process).isMountPoint(directory) || !(exists || RenameRules.mayChange(parent))) {

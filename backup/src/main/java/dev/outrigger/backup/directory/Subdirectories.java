@@ -37,6 +37,11 @@ final class Subdirectories extends DataDirectory {
         return new Subdirectories(settings, settings.root.toRealPath());
     }
 
+    /** Creates nothing. */
+    static Subdirectories find(DirectoryTablesBuilder settings) {
+        return new Subdirectories(settings, ReservedDirectories.realPath(settings.root));
+    }
+
     private Subdirectories(DirectoryTablesBuilder settings, Path realRoot) {
         super(settings, settings.root.resolve(OWN), realRoot.resolve(OWN));
         this.root = settings.root;

@@ -40,6 +40,8 @@ final class TableExchange {
     /** The name of the old table in the directory of the restore. */
     static final String REPLACED = "replaced";
 
+    private static final String EXCHANGING = "exchanging";
+
     private final RestoreId restore;
     private final Path table;
     private final Path staged;
@@ -57,7 +59,7 @@ final class TableExchange {
         this.table = table;
         this.staged = staging.resolve("shard-0");
         this.replaced = staging.resolve(REPLACED);
-        this.exchanging = staging.resolve("exchanging");
+        this.exchanging = staging.resolve(EXCHANGING);
         this.done = staging.resolve("done");
         this.listener = listener;
     }
@@ -69,6 +71,11 @@ final class TableExchange {
         StepListener NONE = step -> {};
 
         void before(String step);
+    }
+
+    /** Tells whether the directory of a restore has an exchange that has begun and is not complete. */
+    static boolean hasBegun(Path staging) {
+        return Files.exists(staging.resolve(EXCHANGING), NOFOLLOW_LINKS);
     }
 
     /** Tells whether the table in place is the restored one. */

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 final class UnclosedFiles {
 
-    private static final String REMEDY = "Make the close action shut the engine down. Until then, you can only"
-            + " restore by hand. Use excluded() only for a file that the engine does not use";
+    private static final String REMEDY = "Make the close action shut the engine down. Until then, stop the node and"
+            + " restore with the backup tool. Use excluded() only for a file that the engine does not use";
 
     private final DirectoryTablesBuilder settings;
     private final DataDirectory data;

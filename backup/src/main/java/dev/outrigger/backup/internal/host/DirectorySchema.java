@@ -59,9 +59,18 @@ public record DirectorySchema(
         return new TableDescription("", new String(schema, UTF_8), "null", "null");
     }
 
+    /** Tells whether a description can be that of a directory. Earlier versions have recorded none. */
+    public static boolean isOfDirectory(TableDescription description) {
+        return hasSchema(description) || description.equals(TableDescription.NONE);
+    }
+
+    private static boolean hasSchema(TableDescription description) {
+        return description.schema().startsWith("{\"" + EMPTY_DIRECTORIES + "\"");
+    }
+
     /** Reads the description of a table, which can also be that of another source. */
     public static DirectorySchema of(TableDescription description) throws TableException {
-        if (!description.schema().startsWith("{\"" + EMPTY_DIRECTORIES + "\"")) {
+        if (!hasSchema(description)) {
             return new DirectorySchema(List.of(), Optional.empty(), Optional.empty());
         }
         byte[] schema = description.schema().getBytes(UTF_8);

@@ -75,7 +75,13 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
         return complete(description, shard, Optional.empty());
     }
 
-    private static long complete(TableDescription description, Path shard, Optional<Path> replaced) throws IOException {
+    /**
+     * Completes the only shard of a table.
+     *
+     * @param replaced the directory that it will replace, which may not exist
+     * @return how many modes the file system has refused
+     */
+    public static long complete(TableDescription description, Path shard, Optional<Path> replaced) throws IOException {
         DirectorySchema schema = DirectorySchema.of(description);
         Path root = shard.normalize();
         FileModes modes = FileModes.inStaged(root);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,10 +25,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The command line, with the options that all commands have. docs/reference/backup-tool.md describes it. */
 @Command(
         name = BackupTool.NAME,
-        description = "Reads backups without a node. Never writes to their location.",
+        description = "Reads and restores backups without a node. Never writes to their location.",
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "Exit codes:%n",
-        subcommands = {ListCommand.class, ShowCommand.class, VerifyCommand.class, ExtractCommand.class})
+        subcommands = {ListCommand.class, ShowCommand.class, VerifyCommand.class, ExtractCommand.class, RestoreCommand.class})
 public final class BackupTool {
 
     static final String NAME = "outrigger-backup-tool";
@@ -102,6 +103,11 @@ public final class BackupTool {
 
     /** Runs one command, and returns its exit code. */
     static int run(Invocation invocation) {
+        return run(invocation, step -> {});
+    }
+
+    /** @param steps is told before each change that a restore makes, so that tests can end it there */
+    static int run(Invocation invocation, Consumer<String> steps) {
         BackupTool tool = new BackupTool();
         Optional<ToolException> failure = Optional.empty();
         Optional<CommandLine> command = Optional.empty();
@@ -115,7 +121,7 @@ public final class BackupTool {
         Output output = new Output(invocation.out(), tool.json && !tool.help && !tool.version);
         try {
             if (command.isPresent()) {
-                tool.execute(command.get(), invocation, output);
+                tool.execute(command.get(), invocation, output, steps);
             }
         } catch (IOException | RuntimeException | Error e) {
             failure = Optional.of(ToolException.of(e));
@@ -151,7 +157,7 @@ public final class BackupTool {
             if (unmatched.isUnknownOption()) {
                 message = "unknown option: " + first.split("=", -1)[0];
             } else if (failure.getCommandLine().getParent() == null) {
-                message = "unknown command: " + first + " (expected: list, show, verify or extract)";
+                message = "unknown command: " + first + " (expected: list, show, verify, extract or restore)";
             } else {
                 message = "too many arguments; put a path with spaces into quotes";
             }
@@ -161,27 +167,38 @@ public final class BackupTool {
                 message + ". See " + failure.getCommandLine().getCommandSpec().qualifiedName() + " --help");
     }
 
-    private void execute(CommandLine line, Invocation invocation, Output output) throws IOException {
+    private void execute(CommandLine line, Invocation invocation, Output output, Consumer<String> steps) throws IOException {
         if (version) {
             output.line(NAME + " " + OutriggerVersion.get());
         } else if (!help && line.getCommand() instanceof LocationCommand command) {
-            TypedPaths paths = new TypedPaths(invocation);
-            Location location = paths.location(command.location());
-            KeyArguments keys = KeyArguments.read(keyFiles, identityFiles, invocation);
-            keys.identities().notes().forEach(note -> output.note(note + "."));
-            output.fields(fields -> fields.field("location", location.toString()));
-            try (ReadOnlyStores stores = new ReadOnlyStores(
-                    Optional.ofNullable(endpoint), Optional.ofNullable(region), invocation.variables())) {
-                OpenLocation at = new OpenLocation(stores, location, keys, output);
-                at.requireExists();
-                command.run(at, output, invocation);
-            }
+            locate(command.location(), NodeVariables.NONE, invocation, output)
+                    .open(at -> command.run(at, output, invocation));
+        } else if (!help && line.getCommand() instanceof RestoreCommand restore) {
+            NodeVariables variables = NodeVariables.of(invocation.variables());
+            restore.run(locate(restore.location(), variables, invocation, output), output, invocation, steps);
         } else {
             line.getUsageMessage(Ansi.OFF).lines().forEach(output::line);
             if (!help) {
-                throw new ToolException(ExitCode.USAGE, "no command (expected: list, show, verify or extract)");
+                throw new ToolException(ExitCode.USAGE, "no command (expected: list, show, verify, extract or restore)");
             }
         }
+    }
+
+    private LazyLocation locate(String typed, NodeVariables variables, Invocation invocation, Output output) {
+        Location location = new TypedPaths(invocation).location(typed);
+        output.fields(fields -> fields.field("location", location.toString()));
+        return new LazyLocation(location, use -> {
+            KeyArguments keys = KeyArguments.read(keyFiles, identityFiles, variables, invocation);
+            keys.identities().notes().forEach(note -> output.note(note + "."));
+            try (ReadOnlyStores stores = new ReadOnlyStores(
+                    Optional.ofNullable(endpoint).or(variables::s3Endpoint),
+                    Optional.ofNullable(region).or(variables::s3Region),
+                    invocation.variables())) {
+                OpenLocation at = new OpenLocation(stores, location, keys, output);
+                at.requireExists();
+                use.at(at);
+            }
+        });
     }
 
     private void print(ToolException failure, PrintStream err) {

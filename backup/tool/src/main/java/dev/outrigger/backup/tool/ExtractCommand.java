@@ -7,7 +7,6 @@ import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.verify.BackupPart;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -52,14 +51,7 @@ final class ExtractCommand extends LocationCommand {
         } catch (StoreException e) {
             throw e;
         } catch (IOException e) { // Each failure of the location has the other type.
-            throw new ToolException(
-                    ExitCode.TARGET,
-                    "--to: " + TypedPaths.show(directory) + " cannot be written: " + ToolException.reason(e)
-                            + (e instanceof FileSystemException failed && failed.getFile() != null
-                                    ? " for " + failed.getFile()
-                                    : "")
-                            + ". That says nothing about the backup; correct it, or use another directory",
-                    e);
+            throw ToolException.unwritable(directory, e, "correct it, or use another directory");
         }
     }
 

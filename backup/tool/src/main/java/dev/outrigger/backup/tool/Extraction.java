@@ -88,16 +88,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
                     ExitCode.USAGE,
                     "--to: " + TypedPaths.show(existing) + " is no directory (expected: an empty or new one)");
         }
-        if (location instanceof FileLocation source) {
-            for (Path above = existing.toRealPath(); above != null; above = above.getParent()) {
-                if (Files.isSameFile(above, source.directory())) {
-                    throw new ToolException(
-                            ExitCode.USAGE,
-                            name
-                                    + " is in the location, to which the tool never writes (expected: a directory elsewhere)");
-                }
-            }
-        }
+        requireOutside(directory, existing, location);
         if (Files.exists(directory.resolve(MARKER))) {
             throw new ToolException(
                     ExitCode.USAGE,
@@ -105,6 +96,25 @@ final class Extraction implements PartReceiver, AutoCloseable {
         }
         if (Files.exists(directory) && !isEmpty(directory)) {
             throw new ToolException(ExitCode.USAGE, name + " is not empty (expected: an empty or new directory)");
+        }
+    }
+
+    /**
+     * Refuses a directory that is in the location by any name.
+     *
+     * @param existing the directory, or the nearest one around it that exists
+     */
+    static void requireOutside(Path directory, Path existing, Location location) throws IOException {
+        // A restore can be finished while its location is gone.
+        if (location instanceof FileLocation source && Files.exists(source.directory())) {
+            for (Path above = existing.toRealPath(); above != null; above = above.getParent()) {
+                if (Files.isSameFile(above, source.directory())) {
+                    throw new ToolException(
+                            ExitCode.USAGE,
+                            "--to: " + TypedPaths.show(directory)
+                                    + " is in the location, to which the tool never writes (expected: a directory elsewhere)");
+                }
+            }
         }
     }
 

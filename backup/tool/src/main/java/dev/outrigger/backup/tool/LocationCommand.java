@@ -6,9 +6,10 @@ import picocli.CommandLine.Parameters;
 /** A command that reads a location. */
 abstract class LocationCommand {
 
+    static final String LOCATION = "A directory, a file: URL, or s3://bucket/prefix.";
     static final String ID = "The id of a backup, or the file name of its manifest.";
 
-    @Parameters(index = "0", paramLabel = "LOCATION", description = "A directory, a file: URL, or s3://bucket/prefix.")
+    @Parameters(index = "0", paramLabel = "LOCATION", description = LOCATION)
     private String location = "";
 
     final String location() {

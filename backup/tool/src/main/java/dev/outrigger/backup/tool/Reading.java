@@ -86,6 +86,10 @@ final class Reading {
         }
     }
 
+    boolean hasFindings() {
+        return !findings.isEmpty();
+    }
+
     /** Reports the findings, and throws if there are any. Damage outweighs a failure of the store, since it stays. */
     void requireIntact(Output output) {
         List<Finding> found = parts.stream()

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a command with an exit code, and a message that has cause and remedy. Unchecked, so that it passes through the library's readers. */
@@ -40,6 +41,18 @@ final class ToolException extends RuntimeException {
             return new ToolException(ExitCode.STORE, describe(store), failure);
         }
         return new ToolException(ExitCode.FAILED, "unexpected failure: " + failure + "; --verbose has more", failure);
+    }
+
+    /** Describes a failure of the directory of {@code --to}. */
+    static ToolException unwritable(Path directory, IOException failure, String remedy) {
+        return new ToolException(
+                ExitCode.TARGET,
+                "--to: " + TypedPaths.show(directory) + " cannot be written: " + reason(failure)
+                        + (failure instanceof FileSystemException failed && failed.getFile() != null
+                                ? " for " + failed.getFile()
+                                : "")
+                        + ". That says nothing about the backup; " + remedy,
+                failure);
     }
 
     static String describe(StoreException failure) {

@@ -56,7 +56,7 @@ class CommandLineTest extends ToolTestBase {
             list backups --signing-key hunter2           | USAGE     | unknown option: --signing-key.
             list backups --signing-key=hunter2           | USAGE     | unknown option: --signing-key.
             list backups --signing-key-file hunter2      | USAGE     | No such file
-            restore backups b1                           | USAGE     | unknown command
+            repair backups b1                            | USAGE     | unknown command
             verify backups                               | USAGE     | ID
             extract backups b1                           | USAGE     | --to
             extract backups b1 --to s3://bucket/x        | USAGE     | a URL

@@ -23,13 +23,14 @@ class NoWritesTest extends ToolTestBase {
     void noCommandChangesAReadOnlyDirectory() throws Exception {
         backups.small("b1");
         backups.small("bad");
+        backups.backup("plain", backups.table("plain", "users", 1));
         TestBackups.flipByte(home.resolve("backups/shard-0-users-bad.tar.zst"));
         Files.writeString(home.resolve("backups/.leftover.tmp"), "");
         Files.setPosixFilePermissions(backups.directory, PosixFilePermissions.fromString("r-x------"));
         Files.setLastModifiedTime(backups.directory, FileTime.fromMillis(0));
 
         for (String line : List.of(
-                "list backups", "show backups b1 --files", "verify backups b1", "extract backups b1 --to out")) {
+                "list backups", "show backups b1 --files", "verify backups b1", "extract backups b1 --to out", "restore backups plain --to data", "restore backups plain --to data --replace")) {
             run(line).succeeded();
         }
         run("verify backups bad").failed(ExitCode.DAMAGED, "is damaged");
@@ -46,6 +47,19 @@ class NoWritesTest extends ToolTestBase {
         run("extract backups b1 --to " + target).failed(ExitCode.USAGE, "is in the location");
         run("extract link b1 --to " + target).failed(ExitCode.USAGE, "is in the location");
         assertThat(tree("backups")).containsExactly("b1-cluster-metadata.json");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backups", "backups/out", "backups/a/b", "link/out"})
+    void aRestoreIsNeverInTheLocation(String target) throws Exception {
+        backups.backup("b1", backups.table("b1", "data", 1));
+        Files.createSymbolicLink(home.resolve("link"), backups.directory);
+        List<String> before = tree("backups");
+
+        run("restore backups b1 --replace --to " + target).failed(ExitCode.USAGE, "to which the tool never writes");
+        run("restore backups b1 --replace --one-table --to " + target)
+                .failed(ExitCode.USAGE, "to which the tool never writes");
+        assertThat(tree("backups")).isEqualTo(before);
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** What a run of the tool has printed, and how it has ended. */
 record Run(int code, String out, String err) {
@@ -22,15 +23,20 @@ record Run(int code, String out, String err) {
     }
 
     static Run in(Path directory, Map<String, String> variables, boolean terminal, String... arguments) {
-        return run(directory, variables, terminal, "", arguments);
+        return run(directory, variables, terminal, "", step -> {}, arguments);
     }
 
     static Run withInput(Path directory, String input, String... arguments) {
-        return run(directory, Map.of(), false, input, arguments);
+        return run(directory, Map.of(), false, input, step -> {}, arguments);
+    }
+
+    /** @param steps is told before each change that a restore makes */
+    static Run withSteps(Path directory, Consumer<String> steps, String... arguments) {
+        return run(directory, Map.of(), false, "", steps, arguments);
     }
 
     private static Run run(
-            Path directory, Map<String, String> variables, boolean terminal, String input, String[] arguments) {
+            Path directory, Map<String, String> variables, boolean terminal, String input, Consumer<String> steps, String[] arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int code = BackupTool.run(new Invocation(
@@ -40,7 +46,7 @@ record Run(int code, String out, String err) {
                 new ByteArrayInputStream(input.getBytes(UTF_8)),
                 out,
                 new PrintStream(err, true, UTF_8),
-                terminal));
+                terminal), steps);
         return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
     }
 

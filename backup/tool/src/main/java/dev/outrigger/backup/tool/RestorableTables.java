@@ -1,0 +1,68 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.host.DirectorySchema;
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.TableMetadata;
+import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.internal.verify.PartReceiver;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Tells the backups of {@code DirectoryTables} from those of other sources, whose hosts must put the files in place themselves. */
+final class RestorableTables {
+
+    private RestorableTables() {}
+
+    /** Returns the verified description of each table. Fails if one is damaged, or is not that of a directory. */
+    static Map<TableName, TableDescription> describe(OpenLocation at, Manifest backup, Output output)
+            throws IOException {
+        for (ManifestTable table : backup.completedTables()) {
+            if (!Extraction.canBeDirectory(table)) {
+                throw refusal(backup, table.name(), "has the shards " + Wording.names(table.shardIds(), Wording.MAX_NAMES));
+            }
+        }
+        Map<TableName, TableDescription> descriptions = new ConcurrentHashMap<>();
+        List<BackupPart> parts = backup.completedTables().stream()
+                .map(table -> new BackupPart(table, Optional.empty()))
+                .toList();
+        Reading reading = new Reading(at, backup, parts);
+        reading.inOrder(new PartReceiver() {
+            @Override
+            public void metadata(TableMetadata metadata) {
+                descriptions.put(metadata.name(), metadata.description());
+            }
+        });
+        if (reading.hasFindings()) {
+            reading.requireIntact(output);
+        }
+        for (Map.Entry<TableName, TableDescription> table : descriptions.entrySet()) {
+            requireDirectory(backup, table.getKey(), table.getValue());
+        }
+        return descriptions;
+    }
+
+    private static void requireDirectory(Manifest backup, TableName table, TableDescription description) {
+        if (!DirectorySchema.isOfDirectory(description)) {
+            throw refusal(backup, table, "has the schema of another source");
+        }
+        try {
+            DirectorySchema.of(description);
+        } catch (TableException e) {
+            throw new ToolException(ExitCode.DAMAGED, "table " + table + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static ToolException refusal(Manifest backup, TableName table, String predicate) {
+        return new ToolException(
+                ExitCode.USAGE,
+                "backup " + backup.id().clientId() + " was not made by DirectoryTables: its table " + table + " "
+                        + predicate + ". Restore it on a running node, or get its files with extract");
+    }
+}

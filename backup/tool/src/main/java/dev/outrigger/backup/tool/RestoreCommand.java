@@ -1,0 +1,79 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code restore}. */
+@Command(
+        name = "restore",
+        description = "Verifies a backup, and makes it the data of a stopped node whose tables are directories.",
+        footer = {
+            "%nAfter an interruption, run the same command again. Until then, the node does not start.",
+            "Keys and S3 settings that are not given come from the OUTRIGGER_... variables of the node."
+        })
+final class RestoreCommand {
+
+    @Parameters(index = "0", paramLabel = "LOCATION", description = LocationCommand.LOCATION)
+    private String location = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "The backup to restore. Default: the newest backup of --writer.")
+    private @Nullable String id;
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "DIRECTORY",
+            description = "The directory that the node passes to DirectoryTables. It need not exist.")
+    private String to = "";
+
+    @Option(names = "--one-table", description = "The node uses DirectoryTables.oneTable: DIRECTORY is the table.")
+    private boolean isOneTable;
+
+    @Option(
+            names = "--writer",
+            paramLabel = "NAME",
+            description = "The writer whose newest backup is restored: the node id, unless the host names a writer.")
+    private @Nullable String writer;
+
+    @Option(names = "--replace", description = "Replaces existing tables. They are moved aside, and never deleted.")
+    private boolean replace;
+
+    @Option(names = "--if-empty", description = "Succeeds without asking the store if DIRECTORY has tables.")
+    private boolean ifEmpty;
+
+    @Option(
+            names = "--if-any-backup",
+            description = "Succeeds without restoring if the location answers and has no backups at all.")
+    private boolean ifAnyBackup;
+
+    String location() {
+        return location;
+    }
+
+    /** @param steps is told before each change of the file system */
+    void run(LazyLocation source, Output output, Invocation invocation, Consumer<String> steps) throws IOException {
+        RestoreChoice.Request request =
+                new RestoreChoice.Request(Optional.ofNullable(id), Optional.ofNullable(writer), ifAnyBackup);
+        Path directory = new TypedPaths(invocation).path("--to", to);
+        output.fields(json -> json.field("directory", TypedPaths.show(directory)));
+        try (StoppedNode node = StoppedNode.find(directory, isOneTable, source.location(), steps)) {
+            new RestoreRun(new RestoreRun.Options(request, replace, ifEmpty), source, node, output, invocation, steps)
+                    .run();
+        } catch (StoreException e) {
+            throw e;
+        } catch (IOException e) { // Each failure of the location has the other type.
+            throw ToolException.unwritable(directory, e, "correct it, and run the same command again");
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.host.StoppedTables;
+import dev.outrigger.backup.internal.host.ToolRestore;
+import dev.outrigger.backup.internal.host.UnfinishedRestore;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.file.internal.FileTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Says how the command {@code restore} has ended, and where data is that was moved aside. Used once. */
+final class RestoreReport {
+
+    private final StoppedTables tables;
+    private final Output output;
+
+    RestoreReport(StoppedTables tables, Output output) {
+        this.tables = tables;
+        this.output = output;
+    }
+
+    /** @param isResumed whether an earlier run has begun the restore */
+    void restored(ToolRestore restore, boolean isResumed) throws IOException {
+        String backup = new BackupId(restore.backup()).clientId();
+        Optional<Path> aside = Optional.of(Restoration.setAside(tables, restore)).filter(Files::exists);
+        List<TableName> kept = new ArrayList<>(tables.tables());
+        kept.removeAll(restore.tables());
+        output.fields(json -> json.field("result", "restored")
+                .field("backup_id", backup)
+                .field("timestamp", restore.backupTime())
+                .field("resumed", isResumed)
+                .strings("tables", names(restore.tables()))
+                .strings("kept_tables", names(kept))
+                .field("set_aside", aside.map(TypedPaths::show).orElse(null)));
+        output.line((isResumed ? "Finished the interrupted restore of" : "Restored and verified") + " backup " + backup
+                + " of " + Wording.time(restore.backupTime()) + ":");
+        for (TableName table : restore.tables()) {
+            output.line("  " + TypedPaths.show(tables.directory(table)));
+        }
+        aside.ifPresent(directory -> output.line("The replaced data is in " + TypedPaths.show(directory)
+                + ". Delete it when you no longer need it."));
+        if (!kept.isEmpty()) {
+            output.note("The backup lacks these tables, so they stay as they were: "
+                    + Wording.names(kept, Wording.MAX_NAMES) + ".");
+        }
+        if (StoppedNode.isRoot()) {
+            output.note("The tables and " + TypedPaths.show(tables.own())
+                    + " belong to root. If the node runs as another user, make that user their owner.");
+        }
+        noteSetAside(aside);
+    }
+
+    void hasTables() throws IOException {
+        List<TableName> existing = tables.tables();
+        output.fields(json -> json.field("result", "not_empty").strings("kept_tables", names(existing)));
+        output.line("Nothing was restored, because the directory has tables: "
+                + Wording.names(existing, Wording.MAX_NAMES) + ".");
+        if (areEmptyDirectories(existing)) {
+            output.note("These tables are empty directories. If a script has created them, remove them, and run the"
+                    + " command again before you start the node.");
+        }
+        noteSetAside(Optional.empty());
+    }
+
+    private boolean areEmptyDirectories(List<TableName> existing) {
+        try {
+            for (TableName table : existing) {
+                if (!Restoration.isEmptyDirectory(tables.directory(table))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            return false; // A note must not keep a node from starting.
+        }
+    }
+
+    /** @param backup one without tables; empty if the location has none, which the choice has said already */
+    void nothingToRestore(Optional<BackupId> backup) {
+        output.fields(json -> json.field("result", backup.isPresent() ? "no_tables" : "no_backups"));
+        backup.ifPresent(id -> {
+            output.fields(json -> json.field("backup_id", id.clientId()));
+            output.line("Nothing was restored, because backup " + id.clientId() + " has no tables.");
+        });
+    }
+
+    void failed() {
+        if (Files.exists(UnfinishedRestore.file(tables.own()))) {
+            output.note("A restore is unfinished, so the node does not start. Run the same command again to finish it."
+                    + " To restore another backup instead, give its id and --replace, without --if-empty.");
+        }
+        noteSetAside(Optional.empty());
+    }
+
+    /** A run may have been killed before it could say where it has moved the data. */
+    private void noteSetAside(Optional<Path> reported) {
+        Path all = tables.own().resolve(StoppedTables.SET_ASIDE);
+        try {
+            if (FileTree.list(all).stream().anyMatch(each -> !reported.equals(Optional.of(each)))) {
+                output.note("Data that restores have moved aside is in " + TypedPaths.show(all) + ".");
+            }
+        } catch (IOException e) {
+            output.note(TypedPaths.show(all) + " cannot be read. It may have data that restores have moved aside.");
+        }
+    }
+
+    private static List<String> names(List<TableName> tables) {
+        return tables.stream().map(TableName::value).toList();
+    }
+}

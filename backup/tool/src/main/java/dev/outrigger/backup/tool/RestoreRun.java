@@ -1,0 +1,254 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.host.StoppedTables;
+import dev.outrigger.backup.internal.host.ToolRestore;
+import dev.outrigger.backup.internal.host.UnfinishedRestore;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Decides what one run of the command {@code restore} does: nothing, finish an earlier restore, or make a new one. Used once. */
+final class RestoreRun {
+
+    private final Options options;
+    private final LazyLocation source;
+    private final StoppedNode node;
+    private final StoppedTables tables;
+    private final RestoreReport report;
+    private final Output output;
+    private final Invocation invocation;
+    private final Consumer<String> steps;
+
+    /** What the operator has asked for. */
+    record Options(RestoreChoice.Request request, boolean replace, boolean ifEmpty) {
+
+        boolean replacesTables() {
+            return replace && !ifEmpty;
+        }
+    }
+
+    RestoreRun(
+            Options options,
+            LazyLocation source,
+            StoppedNode node,
+            Output output,
+            Invocation invocation,
+            Consumer<String> steps) {
+        this.options = options;
+        this.source = source;
+        this.node = node;
+        this.tables = node.tables();
+        this.report = new RestoreReport(tables, output);
+        this.output = output;
+        this.invocation = invocation;
+        this.steps = steps;
+    }
+
+    void run() throws IOException {
+        try {
+            Optional<UnfinishedRestore> unfinished = readRecord();
+            if (unfinished.filter(this::isRequested).isPresent()) {
+                finish(unfinished.get());
+            } else if (unfinished.isPresent() && !supersedes(unfinished.get())) {
+                throw node.refusal("has another restore. " + unfinished.get().describe(tables.own())
+                        + ". To restore another backup instead, add --replace and leave out --if-empty");
+            } else if (options.ifEmpty() && !tables.tables().isEmpty()) {
+                report.hasTables();
+            } else {
+                requireNoTables(tables.tables());
+                source.open(at -> restore(at, unfinished));
+            }
+        } catch (IOException | RuntimeException e) {
+            report.failed();
+            throw e;
+        }
+    }
+
+    /** Returns empty for a record that cannot be read, if the operator wants to replace whatever is there. */
+    private Optional<UnfinishedRestore> readRecord() {
+        try {
+            return UnfinishedRestore.read(tables.own());
+        } catch (IOException e) {
+            if (options.replacesTables()) {
+                return Optional.empty();
+            }
+            throw node.refusal("has an unfinished restore that this tool cannot finish. " + ToolException.reason(e)
+                    + ". To begin again, add --replace and leave out --if-empty");
+        }
+    }
+
+    private boolean isRequested(UnfinishedRestore unfinished) {
+        BackupId backup = new BackupId(unfinished.restore().backup());
+        List<String> names = List.of(
+                backup.value(),
+                backup.clientId(),
+                new BackupNames(backup).manifest().value());
+        Optional<String> id = options.request().id().map(String::strip);
+        return unfinished.restore().location().equals(source.location().toString())
+                && id.map(typed -> names.contains(typed.substring(typed.lastIndexOf('/') + 1)))
+                        .orElseGet(() -> options.request().writerName().map(WriterName::value).equals(unfinished.writer()));
+    }
+
+    /** Without --replace, only an id can take the place of a restore, and only while the directory has nothing to lose. */
+    private boolean supersedes(UnfinishedRestore unfinished) throws IOException {
+        return options.replacesTables()
+                || (options.request().id().isPresent()
+                        && !unfinished.hasChangedTables()
+                        && tables.tables().isEmpty());
+    }
+
+    private void requireNoTables(List<TableName> existing) {
+        if (!existing.isEmpty() && !options.replacesTables()) {
+            throw node.refusal("already has tables: " + Wording.names(existing, Wording.MAX_NAMES)
+                    + ". Add --replace to replace them; the tool then moves them aside");
+        }
+    }
+
+    private void restore(OpenLocation at, Optional<UnfinishedRestore> superseded) throws IOException {
+        boolean hadRecord = hasRecord();
+        RestoreChoice choice = new RestoreChoice(options.request(), at, output, invocation);
+        Optional<Manifest> chosen = choice.choose();
+        if (chosen.isEmpty() || chosen.get().completedTables().isEmpty()) {
+            restoreNothing(chosen, hadRecord);
+            return;
+        }
+        Manifest backup = chosen.get();
+        UnfinishedRestore record = new UnfinishedRestore(
+                describe(backup),
+                backup.origin().map(origin -> origin.writer().value()),
+                options.replacesTables(),
+                superseded.map(UnfinishedRestore::hasChangedTables).orElse(hadRecord));
+        Restoration restoration = new Restoration(record, tables, steps);
+        try {
+            Map<TableName, TableDescription> descriptions = RestorableTables.describe(at, backup, output);
+            node.requireRestorable(record.restore().tables());
+            lockUnchanged(hadRecord);
+            restoration.begin();
+            try {
+                restoration.stage(at, backup, descriptions, output, invocation);
+            } catch (IOException | RuntimeException e) {
+                if (!hadRecord) { // Otherwise the node must still wait for a restore.
+                    giveUp(restoration, e);
+                }
+                throw e;
+            }
+        } catch (ToolException e) {
+            throw choice.withCandidates(backup, e);
+        }
+        restoration.finish();
+        report.restored(record.restore(), false);
+    }
+
+    private boolean hasRecord() {
+        return Files.exists(UnfinishedRestore.file(tables.own()));
+    }
+
+    /** A node that has had no table yet makes backups without one. Its restart must not fail for that. */
+    private void restoreNothing(Optional<Manifest> backup, boolean hadRecord) throws IOException {
+        if (hadRecord) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND,
+                    "there is no table to restore in place of the unfinished restore. Give a backup that has tables");
+        }
+        if (backup.isPresent() && !backup.get().tables().isEmpty()) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND,
+                    "all tables of backup " + backup.get().id().clientId()
+                            + " failed when it was made. Use another backup");
+        }
+        report.nothingToRestore(backup.map(Manifest::id));
+    }
+
+    private ToolRestore describe(Manifest backup) {
+        Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        return new ToolRestore(
+                // It names the directory of the replaced tables, so it begins with the time.
+                new RestoreId(Wording.time(now).replaceAll("[-:]", "") + "-" + UUID.randomUUID()),
+                now,
+                source.location().toString(),
+                backup.id().value(),
+                backup.timestamp(),
+                backup.recipients().encrypt(),
+                backup.completedTables().stream().map(ManifestTable::name).toList());
+    }
+
+    /** A new directory has no lock to take while the store is asked, so another process may have come and gone. */
+    private void lockUnchanged(boolean hadRecord) throws IOException {
+        node.lock();
+        if (hasRecord() != hadRecord) {
+            throw node.refusal("was changed by another restore meanwhile. Run the command again");
+        }
+        requireNoTables(tables.tables());
+    }
+
+    private static void giveUp(Restoration restoration, Exception failure) {
+        try {
+            restoration.end();
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    private void finish(UnfinishedRestore unfinished) throws IOException {
+        ToolRestore restore = unfinished.restore();
+        node.requireRestorable(restore.tables());
+        node.lock();
+        if (!unfinished.replaces()) {
+            requireNoTables(createdSince(restore));
+        }
+        Restoration restoration = new Restoration(
+                new UnfinishedRestore(
+                        restore,
+                        unfinished.writer(),
+                        unfinished.replaces() || options.replacesTables(),
+                        unfinished.hasChangedTables()),
+                tables,
+                steps);
+        if (restoration.needsStore()) {
+            source.open(at -> stageAgain(at, restoration, restore));
+        }
+        restoration.finish();
+        report.restored(restore, true);
+    }
+
+    /** Leaves out empty directories, which start scripts create. */
+    private List<TableName> createdSince(ToolRestore restore) throws IOException {
+        List<TableName> created = new ArrayList<>();
+        for (TableName table : tables.tables()) {
+            if (!tables.isInPlace(restore.restore(), table) && !Restoration.isEmptyDirectory(tables.directory(table))) {
+                created.add(table);
+            }
+        }
+        return created;
+    }
+
+    private void stageAgain(OpenLocation at, Restoration restoration, ToolRestore restore) throws IOException {
+        Manifest backup = at.backup(new BackupId(restore.backup()));
+        if (!backup.timestamp().equals(restore.backupTime())) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND,
+                    "backup " + backup.id().clientId() + " is no longer the backup with which the restore began");
+        }
+        at.requireIdentity(backup);
+        try {
+            restoration.stage(at, backup, RestorableTables.describe(at, backup, output), output, invocation);
+        } catch (ToolException e) {
+            throw new RestoreChoice(options.request(), at, output, invocation).withCandidates(backup, e);
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package dev.outrigger.backup.tool;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.outrigger.backup.directory.DirectoryTables;
+import dev.outrigger.backup.directory.DirectoryTables.TableAction;
+import dev.outrigger.backup.internal.host.StoppedTables;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.LockFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data directory that the command {@code restore} writes to. Knows what speaks against that, and keeps nodes and other tools away.
+ * Creates nothing before {@link #lock}. Used by one thread.
+ */
+final class StoppedNode implements AutoCloseable {
+
+    private static final TableAction NONE = table -> {};
+    private static final List<TableName> ONE_TABLE = List.of(new TableName("data"));
+
+    private final Path directory;
+    private final boolean isOneTable;
+    private final Location location;
+    private final StoppedTables tables;
+
+    private @Nullable LockFile lock;
+
+    /** Fails if a process uses the directory. */
+    static StoppedNode find(Path directory, boolean isOneTable, Location location, Consumer<String> steps)
+            throws IOException {
+        if (!Files.isDirectory(existingAround(directory)) && !Files.isSymbolicLink(directory)) {
+            throw new ToolException(
+                    ExitCode.USAGE,
+                    "--to: " + TypedPaths.show(existingAround(directory))
+                            + " is no directory (expected: the data directory of the node)");
+        }
+        StoppedNode node = new StoppedNode(directory, isOneTable, location, tables(directory, isOneTable, steps));
+        node.reserve();
+        node.requireUnused();
+        return node;
+    }
+
+    private static StoppedTables tables(Path directory, boolean isOneTable, Consumer<String> steps) {
+        try {
+            return StoppedTables.of(
+                    isOneTable
+                            ? DirectoryTables.oneTable(directory, NONE, NONE)
+                            : DirectoryTables.builder(directory, NONE, NONE),
+                    steps);
+        } catch (IOException e) {
+            throw new ToolException(
+                    ExitCode.USAGE, String.valueOf(e.getMessage()).replaceFirst("^(directory|root): ", "--to: "), e);
+        }
+    }
+
+    private StoppedNode(Path directory, boolean isOneTable, Location location, StoppedTables tables) {
+        this.directory = directory;
+        this.isOneTable = isOneTable;
+        this.location = location;
+        this.tables = tables;
+    }
+
+    private static Path existingAround(Path path) {
+        Path existing = path;
+        while (!Files.exists(existing, NOFOLLOW_LINKS) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        return existing;
+    }
+
+    private void reserve() throws IOException {
+        if (location instanceof FileLocation file) {
+            try {
+                tables.reserveBackups(file.directory());
+            } catch (IllegalArgumentException e) {
+                throw refusal("contains the location, to which the tool never writes (expected: backups elsewhere)");
+            }
+        }
+        if (!isOneTable) {
+            NodeFiles.reserve(directory, tables);
+        }
+    }
+
+    private void requireUnused() throws IOException {
+        for (Path other : tables.ownOfOtherLayout()) {
+            if (hasLockFile(other)) {
+                take(other).close();
+            }
+        }
+        if (hasLockFile(tables.own())) {
+            try {
+                lock = take(tables.own());
+            } catch (IOException e) {
+                lock = null; // Without locks, the tool can still look. It fails before it changes anything.
+            }
+        }
+    }
+
+    private static boolean hasLockFile(Path own) {
+        return Files.isWritable(own.resolve(StoppedTables.LOCK));
+    }
+
+    private LockFile take(Path own) throws IOException {
+        return LockFile.tryLock(own.resolve(StoppedTables.LOCK))
+                .orElseThrow(() -> refusal("is used by a node or by another restore. Stop the node, or wait for that"
+                        + " restore, and try again"));
+    }
+
+    StoppedTables tables() {
+        return tables;
+    }
+
+    /** Fails if these tables cannot be put in place, or a node could not use them there. Changes nothing. */
+    void requireRestorable(List<TableName> restored) throws IOException {
+        Extraction.requireOutside(directory, existingAround(tables.own()), location);
+        if (Files.exists(directory)) {
+            Extraction.requireOutside(directory, directory, location);
+        }
+        if (location instanceof FileLocation file
+                && Files.exists(file.directory())
+                && file.directory().toRealPath().startsWith(tables.own())) {
+            throw refusal("has the location among the files of the library (expected: backups elsewhere)");
+        }
+        requireLayout(restored);
+        requireUserOfNode();
+        for (TableName table : restored) {
+            Optional<String> obstacle = tables.whyNotRestorable(table);
+            if (obstacle.isPresent()) {
+                throw refusal("cannot take this backup. " + reword(obstacle.get()));
+            }
+        }
+    }
+
+    /** The layouts speak to the operator of a running node. */
+    private static String reword(String obstacle) {
+        return obstacle.replace("Start the node in another directory", "Run the tool in another directory")
+                .replace("; until then, restore the table under another name", "")
+                .replace("(expected: another name)", "(expected: a data directory without that entry)")
+                .replace(
+                        "Stop the node, move the files of the engine into a new directory within the present one,"
+                                + " and start the node with that directory",
+                        "Give a directory within the present one, both to the tool and to the node");
+    }
+
+    private void requireLayout(List<TableName> restored) throws IOException {
+        if (isOneTable && !restored.equals(ONE_TABLE)) {
+            throw new ToolException(
+                    ExitCode.USAGE,
+                    "--one-table: the backup has the tables " + Wording.names(restored, Wording.MAX_NAMES)
+                            + " (expected: only the table data, as DirectoryTables.oneTable backs up)."
+                            + " Leave the option out if the node keeps each table in a subdirectory");
+        }
+        if (Files.exists(tables.own())) {
+            return;
+        }
+        Optional<Path> other =
+                tables.ownOfOtherLayout().stream().filter(Files::exists).findFirst();
+        if (other.isPresent()) {
+            throw refusal("was used with the other layout, as " + TypedPaths.show(other.get()) + " shows. "
+                    + (isOneTable
+                            ? "Leave out --one-table, and give the directory that contains the tables"
+                            : "Add --one-table, and give the directory of the engine")
+                    + ". If you mean this layout, first create the directory " + TypedPaths.show(tables.own()));
+        }
+        // Otherwise an engine would start empty, with its files in a subdirectory that it ignores.
+        if (!isOneTable && restored.equals(ONE_TABLE)) {
+            throw new ToolException(
+                    ExitCode.USAGE,
+                    "the backup has only the table data, as DirectoryTables.oneTable backs up. Add --one-table."
+                            + " If the node does keep that table in a subdirectory, first create the directory "
+                            + TypedPaths.show(tables.own()));
+        }
+    }
+
+    /** Refuses instead of changing owners: root must not walk through directories that another user can change meanwhile. */
+    private void requireUserOfNode() throws IOException {
+        if (!isRoot()) {
+            return; // Other users need permissions, as the node does. A volume may belong to root and their group.
+        }
+        Path model = Files.exists(directory) && !Files.exists(tables.own()) ? directory : existingAround(tables.own());
+        String owner = Files.getOwner(model).getName();
+        if (!owner.equals("root")) {
+            throw refusal("would get files that only root can read, but " + TypedPaths.show(model)
+                    + " belongs to the user " + owner + ". Run the tool as the user of the node, for example with"
+                    + " sudo -u. If the node runs as root, make root the owner of that directory");
+        }
+    }
+
+    static boolean isRoot() {
+        return "root".equals(System.getProperty("user.name"));
+    }
+
+    /** Creates the directory of the library, and locks it until {@link #close}. */
+    void lock() throws IOException {
+        if (lock == null) {
+            DurableFile.createDirectories(tables.own());
+            lock = take(tables.own());
+        }
+    }
+
+    /** Returns a failure whose message begins with the directory. */
+    ToolException refusal(String predicate) {
+        return new ToolException(ExitCode.USAGE, "--to: " + TypedPaths.show(directory) + " " + predicate);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (lock != null) {
+            lock.close();
+        }
+    }
+}
