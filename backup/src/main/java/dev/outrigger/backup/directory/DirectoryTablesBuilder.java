@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.host.StoppedTablesOwner;
 import dev.outrigger.backup.spi.TableName;
 import java.io.File;
 import java.io.IOException;
@@ -24,7 +25,8 @@ import java.util.function.Predicate;
  * <p>Each method replaces the value of an earlier call, and nothing is opened before {@link #open()}. A builder is not
  * thread-safe.
  */
-public final class DirectoryTablesBuilder {
+@SuppressWarnings("exports") // The superclass has no member that a host can see.
+public final class DirectoryTablesBuilder extends StoppedTablesOwner {
 
     private static final Duration DEFAULT_CHECKPOINT_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration MAX_CHECKPOINT_TIMEOUT = Duration.ofDays(365);
@@ -48,6 +50,7 @@ public final class DirectoryTablesBuilder {
 
     DirectoryTablesBuilder(
             Path root, boolean isOneTable, DirectoryTables.TableAction closer, DirectoryTables.TableAction opener) {
+        super(steps -> StoppedDataDirectory.find(root, isOneTable, steps));
         this.root = requireNonNull(root, "root").toAbsolutePath();
         this.isOneTable = isOneTable;
         this.closer = requireNonNull(closer, "closer");
