@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ class InterruptedRestoreTest extends RestoreTestBase {
 
     private static final String NEWEST = "--writer node-1 --if-empty";
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"true, false", "true, true", "false, false", "false, true"})
     void afterAKillAtAnyStepTheSameCommandFinishesThatRestore(boolean isOneTable, boolean replaces) throws Exception {

@@ -44,7 +44,7 @@ class ReleasedCommandLineTest extends ToolTestBase {
             "tool-fields.txt", "Scripts read these. Print the old field with its type too, beside a new one.");
 
     /** These fields have a fixed set of values, which scripts compare. */
-    private static final Set<String> ENUMERATIONS = Set.of("status", "state", "signature", "depth");
+    private static final Set<String> ENUMERATIONS = Set.of("status", "state", "signature", "depth", "result");
 
     private static final Optional<Instant> LOCKED_UNTIL = Optional.of(Instant.parse("2999-01-01T00:00:00Z"));
 
@@ -96,6 +96,8 @@ class ReleasedCommandLineTest extends ToolTestBase {
         addEnd("a target that cannot be written", run("extract backups deep --to out --json"));
         addEnd("a newer format", run("verify backups later --json"));
         addEnd("a missing private key", run("extract backups secret --to secret --json"));
+        writePartialBackup();
+        addEnd("a newest backup that is partial", run("restore partial --writer node-1 --to data --json"));
         facts.add("a closed output ends with exit code " + runWithClosedOutput());
 
         EXIT_CODES.assertKeptIn(facts);
@@ -170,6 +172,12 @@ class ReleasedCommandLineTest extends ToolTestBase {
                     + Files.createTempDirectory(home, "out").getFileName());
         }
         addFields("extract backups good --table users --shard 0 --file a.txt --to one");
+        writePartialBackup();
+        Files.createDirectory(home.resolve("none"));
+        addFields("restore none --writer node-1 --if-any-backup --to data");
+        for (String options : List.of("--writer node-1", "empty", "part", "part --replace", "part --if-empty")) {
+            addFields("restore partial --to data " + options);
+        }
         addFields("tool --no-such-option");
         backups.location = "s3://backups";
         backups.lockedUntil = LOCKED_UNTIL;
@@ -181,6 +189,13 @@ class ReleasedCommandLineTest extends ToolTestBase {
         addFields("extract", runInBucket("extract s3://backups locked --to refused", archive));
 
         FIELDS.assertKeptIn(facts);
+    }
+
+    /** Writes the location {@code partial}, whose newest backup is partial. */
+    private void writePartialBackup() throws Exception {
+        TestBackups partial = new TestBackups(home.resolve("partial"));
+        partial.backup("empty");
+        partial.backup("part", partial.table("part", "t", 1), ManifestTable.failed(new TableName("u"), "no snapshot"));
     }
 
     /** Writes a backup in each state. */

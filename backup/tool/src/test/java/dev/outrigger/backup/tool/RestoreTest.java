@@ -13,6 +13,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.TestModes;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -233,6 +234,30 @@ class RestoreTest extends RestoreTestBase {
 
         assertThat(TestModes.read(data("old"))).contains("2750 /", "700 a.txt", "2750 empty/", "640 sub/b.txt");
         assertThat(TestModes.read(data("new"))).contains("2700 /", "700 a.txt", "2700 empty/", "600 sub/b.txt");
+    }
+
+    @Test
+    void aMountPointCanHoldTablesButCannotBeOne() throws Exception {
+        backUp("one", "data");
+        backUp("several", "orders");
+        String volume = Files.createDirectories(data("")).toString();
+        assumeTrue(succeeds("mount", "-t", "tmpfs", "-o", "size=1m", "none", volume));
+        try {
+            restore("one --one-table").failed(ExitCode.USAGE, "is a mount point", "Give a directory within");
+            assertThat(data("")).isEmptyDirectory();
+
+            restore("several").succeeded();
+        } finally {
+            assertThat(succeeds("umount", volume)).isTrue();
+        }
+    }
+
+    private static boolean succeeds(String... command) throws InterruptedException {
+        try {
+            return Run.of(new ProcessBuilder(command)).code() == 0;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     @Test
