@@ -26,6 +26,12 @@ final class CheckpointRun {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
+    /** For the cleaner of an action that writes nothing, which may hang for weeks. */
+    private static final long IDLE_POLL_MILLIS = 100;
+
+    /** A fast disk takes this much within one poll. A smaller reserve is watched every millisecond. */
+    private static final long BYTES_PER_POLL = 64 << 20;
+
     /** To measure the copy visits all its files, so that is done only this often within the timeout. */
     private static final int MEASUREMENTS = 10;
 
@@ -80,7 +86,7 @@ final class CheckpointRun {
             throw e;
         }
         try {
-            watch(worker, directory, begin);
+            watch(worker, directory, begin, copier.reserveBytes() < BYTES_PER_POLL ? 1 : POLL_MILLIS);
         } catch (Exception | Error e) {
             if (outcome.compareAndSet(null, failure(e))) {
                 directory.abandon();
@@ -171,13 +177,13 @@ final class CheckpointRun {
         }
     }
 
-    private void watch(Thread worker, CheckpointDirectory directory, long begin) throws InterruptedException, TableException {
+    private void watch(Thread worker, CheckpointDirectory directory, long begin, long pollMillis) throws InterruptedException, TableException {
         long timeout = settings.checkpointTimeout.toNanos();
         long progressed = begin;
         long measured = begin;
         long largest = 0;
         Step seen = Step.ACTION;
-        for (worker.join(POLL_MILLIS); worker.isAlive(); worker.join(POLL_MILLIS)) {
+        for (worker.join(pollMillis); worker.isAlive(); worker.join(pollMillis)) {
             CurrentJob.throwIfStopped();
             if (isStopped) {
                 throw new TableException("DirectoryTables was closed during the checkpoint. Back the table up again");
@@ -214,10 +220,13 @@ final class CheckpointRun {
     private void clean(Thread worker, CheckpointDirectory directory) {
         try {
             long remaining = 0;
-            for (worker.join(POLL_MILLIS); worker.isAlive() && !isStopped; worker.join(POLL_MILLIS)) {
+            long pollMillis = 1;
+            for (worker.join(pollMillis); worker.isAlive() && !isStopped; worker.join(pollMillis)) {
                 long bytes = directory.measure().ownBytes();
                 // Bytes that cannot be removed must not cause a look at all open files each time.
-                remaining = bytes > remaining ? directory.shrink() : bytes;
+                boolean grows = bytes > remaining;
+                remaining = grows ? directory.shrink() : bytes;
+                pollMillis = grows ? 1 : Math.min(2 * pollMillis, IDLE_POLL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
