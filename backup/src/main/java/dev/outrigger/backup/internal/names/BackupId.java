@@ -19,6 +19,9 @@ public record BackupId(String value) implements Comparable<BackupId> {
     /** How many backups can have the same id of a client, one after another. */
     public static final int MAX_USES = 999;
 
+    /** How the id of each scheduled backup begins. */
+    public static final String SCHEDULED_PREFIX = "auto-";
+
     /** @throws IllegalArgumentException if the id is malformed */
     public BackupId {
         if (!STORED.matcher(value).matches() || value.contains("..") || isReserved(clientId(value))) {

@@ -54,7 +54,7 @@ public class BackupScheduler implements TaskHandler {
     /** A schedule waits for a clock that was set back by less than this. To wait longer would cost too many backups. */
     static final Duration MAX_SETBACK = Duration.ofDays(1);
 
-    private static final String ID_PREFIX = "auto-";
+    private static final String ID_PREFIX = BackupId.SCHEDULED_PREFIX;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -279,7 +279,7 @@ public class BackupScheduler implements TaskHandler {
     }
 
     /** Tells whether a backup has the id of a scheduled one. */
-    public static boolean hasMade(BackupId id) {
+    static boolean hasMade(BackupId id) {
         return id.value().startsWith(ID_PREFIX);
     }
 

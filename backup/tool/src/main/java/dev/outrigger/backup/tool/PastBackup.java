@@ -8,7 +8,6 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
-import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.Comparator;
@@ -62,7 +61,7 @@ record PastBackup(
                             manifest.tables().stream().map(ManifestTable::name).toList()),
                     shared.apply(failedTables(manifest)),
                     // A request can name a rule too.
-                    manifest.origin().flatMap(BackupOrigin::rule).isPresent() && BackupScheduler.hasMade(manifest.id()),
+                    manifest.origin().flatMap(BackupOrigin::rule).isPresent() && manifest.id().value().startsWith(BackupId.SCHEDULED_PREFIX),
                     manifest.recipients(),
                     manifest.series());
         }
