@@ -46,10 +46,6 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
         }
     }
 
-    static KeyArguments read(Collection<String> signingFiles, Collection<String> identityFiles, Invocation invocation) {
-        return read(signingFiles, identityFiles, NodeVariables.NONE, invocation);
-    }
-
     /** An option replaces all variables for its kind of key, so that nothing but the named keys is trusted. */
     static KeyArguments read(
             Collection<String> signingFiles,
