@@ -65,10 +65,11 @@ final class ToolException extends RuntimeException {
         return message.replace(
                         "some in the settings, or where the AWS SDK looks for them",
                         "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with a profile that has keys, a role or single sign-on")
-                .replace("in s3-region", "in --s3-region or AWS_REGION")
+                .replace("in s3-region", "in --s3-region or AWS_REGION, or for restore in OUTRIGGER_S3_REGION")
                 .replace(
                         "that listens at its address",
-                        "that listens at the address in --s3-endpoint, AWS_ENDPOINT_URL or the profile")
+                        "that listens at the address in --s3-endpoint, AWS_ENDPOINT_URL or the profile,"
+                                + " or for restore in OUTRIGGER_S3_ENDPOINT")
                 .replace("one within the time limits of S3Settings", "a store that answers")
                 .replace("this node may read and write", "this user may read")
                 .replace("this node", "this machine")
