@@ -1,5 +1,7 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.catalog.BackupPage;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.http.BackupOverview;
 import dev.outrigger.backup.internal.http.BackupRoutes;
@@ -67,6 +69,7 @@ import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskState;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,6 +80,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * Adds backup and restore to a sidecar.
@@ -171,7 +175,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .workers(WORKERS + hostWorkers + chosen.workers())
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
-        this.services = JobContexts.services(settings, stores, jobStores, queue, this::askMembers, () -> names);
+        this.services = JobContexts.services(settings, stores, jobStores, queue, this::askMembers, this::list, () -> names);
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
@@ -182,7 +186,6 @@ public final class Backups implements Extension, AutoCloseable {
                 services.replacement(),
                 services.backup(),
                 services.repositories(),
-                maintenance::list,
                 settings::isOnlyRead);
 
         this.locationCheck = new LocationCheck(
@@ -207,6 +210,11 @@ public final class Backups implements Extension, AutoCloseable {
 
     private OtherMembers.Answers askMembers() {
         return topology.otherMembers().ask();
+    }
+
+    private BackupPage list(Location location, int limit, Optional<String> cursor)
+            throws IOException, RejectedRequestException {
+        return maintenance.list(location, limit, cursor);
     }
 
     private void addTaskTypes(TaskOptions options, boolean clearAllowed) {
@@ -238,7 +246,7 @@ public final class Backups implements Extension, AutoCloseable {
         return clearAllowed && refusal.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new ClearTextGuard(new NodePredecessors(search, queue), services.repositories(), refusal));
+                        new ClearTextGuard(new NodePredecessors(search, queue, services.toolRestores()), services.repositories(), refusal));
     }
 
     /**
@@ -336,9 +344,10 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     private BackupOverview.Node node() {
-        Optional<Instant> restoredAt = queue.tasks(RestoreTask.TYPE)
+        Stream<Instant> byJobs = queue.tasks(RestoreTask.TYPE)
                 .filter(job -> job.state() == TaskState.COMPLETED)
-                .map(Task::updatedAt)
+                .map(Task::updatedAt);
+        Optional<Instant> restoredAt = Stream.concat(byJobs, services.toolRestores().learnedAt().stream())
                 .max(Comparator.naturalOrder());
         return new BackupOverview.Node(
                 services.backup().writer(),
@@ -395,6 +404,11 @@ public final class Backups implements Extension, AutoCloseable {
 
     /** Called by each check of the state directory. */
     private void maintain() {
+        try {
+            services.toolRestores().save();
+        } catch (IOException e) {
+            LOG.debug("What the backup tool has restored cannot be recorded yet", e);
+        }
         if (started || !startedByHost) {
             search.startIfDue();
         }

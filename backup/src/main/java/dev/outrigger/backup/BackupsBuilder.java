@@ -17,6 +17,7 @@ import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.node.SingleNode;
 import dev.outrigger.backup.internal.node.Topology;
+import dev.outrigger.backup.internal.replacement.FoundMarkers;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -526,7 +527,7 @@ public final class BackupsBuilder {
     /** Chooses between a node on its own and a member of a cluster. */
     Topology.Factory topology() {
         if (placement.isEmpty()) {
-            return (services, latest) -> new SingleNode(services);
+            return (services, latest) -> new SingleNode(services, FoundMarkers.read(source, target, roots));
         }
         PeerClient client = peerClient.orElseGet(() -> new PeerHttpClient(peers));
         return new ClusterMember.Factory(new Membership(

@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
 import dev.outrigger.backup.internal.replacement.Replacement;
+import dev.outrigger.backup.internal.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.task.TaskQueue;
@@ -37,24 +38,9 @@ final class JobContexts {
             JobStores jobStores,
             TaskQueue queue,
             OtherMembers members,
+            ReplacementSearch.Catalog catalog,
             Supplier<LibraryNames> names) {
-        BackupContext backup = new BackupContext(
-                settings.nodeId,
-                settings.writer(),
-                UUID.randomUUID().toString(),
-                settings.product,
-                settings.source,
-                settings.throttle,
-                settings.parallelShards,
-                settings.compression,
-                settings.clock,
-                settings.nanoTime::getAsLong,
-                new SecureRandom(),
-                new PieceSettings(
-                        settings.policies::seriesLength,
-                        PieceSettings.MAX_PIECE_BYTES,
-                        settings.stateDirectory.resolve(JobStores.PARTS)),
-                names);
+        BackupContext backup = backupContext(settings, names);
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         metrics.readResults(queue.tasks(BackupTask.TYPE), BackupTask::locationOf);
@@ -77,7 +63,7 @@ final class JobContexts {
                 new RestorePriority());
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
         locations.addAll(settings.roots);
-        Replacement replacement = new Replacement(jobStores.replacement(), backup, locations, repositories, members);
+        Replacement replacement = new Replacement(jobStores.replacement(), jobStores.toolRestores(), backup, locations, repositories, members, catalog);
         return new JobServices(
                 backup,
                 restore,
@@ -87,6 +73,27 @@ final class JobContexts {
                 metrics,
                 new RestoreGate(),
                 replacement,
+                jobStores.toolRestores(),
                 settings.nanoTime);
+    }
+
+    private static BackupContext backupContext(BackupsBuilder settings, Supplier<LibraryNames> names) {
+        return new BackupContext(
+                settings.nodeId,
+                settings.writer(),
+                UUID.randomUUID().toString(),
+                settings.product,
+                settings.source,
+                settings.throttle,
+                settings.parallelShards,
+                settings.compression,
+                settings.clock,
+                settings.nanoTime::getAsLong,
+                new SecureRandom(),
+                new PieceSettings(
+                        settings.policies::seriesLength,
+                        PieceSettings.MAX_PIECE_BYTES,
+                        settings.stateDirectory.resolve(JobStores.PARTS)),
+                names);
     }
 }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.host.ClosedTables;
+import dev.outrigger.backup.internal.host.MarkerFile;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.RestoreWarning;
 import dev.outrigger.backup.internal.host.TableException;
@@ -9,6 +10,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.file.internal.FileTree;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,6 +78,26 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
     public final List<RestoreObstacle> obstacles() throws IOException {
         return Stream.concat(obstaclesOnDisk().stream(), unclosed.obstacles().stream())
                 .toList();
+    }
+
+    @Override
+    public final List<MarkerFile> markerFiles() throws IOException {
+        List<MarkerFile> files = new ArrayList<>();
+        if (settings.isOneTable) {
+            for (TableName table : tables()) {
+                files.add(new MarkerFile(table, directory(table)));
+            }
+            return files;
+        }
+        for (Path entry : FileTree.list(settings.root)) {
+            try {
+                TableName table = new TableName(String.valueOf(entry.getFileName()));
+                files.add(new MarkerFile(table, directory(table)));
+            } catch (IllegalArgumentException | TableException e) {
+                // No restore makes an entry with this name.
+            }
+        }
+        return files;
     }
 
     @Override

@@ -36,6 +36,11 @@ public final class ClearTextGuard {
 
         /** Returns the backup that this node has restored last, unless it has made a backup since. */
         Optional<BackupReference> restored();
+
+        /** Names an encrypted backup that the backup tool has restored, unless the node has made a backup since. */
+        default Optional<String> encryptedOfTool() {
+            return Optional.empty();
+        }
     }
 
     public ClearTextGuard(Predecessors predecessors, BackupRepository.Opener repositories) {
@@ -107,7 +112,7 @@ public final class ClearTextGuard {
                 return Optional.of("data was restored from the encrypted backup " + backup);
             }
         }
-        return Optional.empty();
+        return predecessors.encryptedOfTool().map("data was restored from the encrypted backup "::concat);
     }
 
     private boolean isEncrypted(BackupReference backup, Location target) throws IOException {

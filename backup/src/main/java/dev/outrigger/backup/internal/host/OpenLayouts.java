@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.host;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,18 @@ public final class OpenLayouts implements TableLayout {
     @Override
     public void reserveFile(Path file) {
         all().forEach(layout -> layout.reserveFile(file));
+    }
+
+    /** Returns those of the tables that no node uses yet. */
+    @Override
+    public List<MarkerFile> markerFiles() throws IOException {
+        List<MarkerFile> files = new ArrayList<>();
+        for (TableLayout layout : all()) {
+            if (layout.closedTables().stream().allMatch(ClosedTables::isUnused)) {
+                files.addAll(layout.markerFiles());
+            }
+        }
+        return files;
     }
 
     /** Returns those that the host may wrap. They can still turn out to be those of another node. */

@@ -79,6 +79,11 @@ public interface TableLayout {
         return Optional.empty();
     }
 
+    /** Returns where a restore may have left a marker. Lists a directory, but touches no entry of it and does not call the host. */
+    default List<MarkerFile> markerFiles() throws IOException {
+        return List.of();
+    }
+
     /** Returns the closed tables of each data directory, for the node to watch. */
     default List<ClosedTables> closedTables() {
         return List.of();

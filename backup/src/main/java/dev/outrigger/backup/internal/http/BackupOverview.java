@@ -88,7 +88,7 @@ public final class BackupOverview {
      * @param nextBackup when the next scheduled backup is due on this node
      * @param paused whether schedules and retention rules are paused
      * @param policies what each policy means
-     * @param restoredAt when the last restore has completed that was requested from this node
+     * @param restoredAt when the last restore has completed that was requested from this node, or when it has learned of one by the backup tool
      */
     public record Node(
             WriterName writer,

@@ -83,6 +83,7 @@ public final class BackupTask extends JobAttempt {
                 request.id(),
                 request.location(),
                 outcome.outcome().label());
+        services.toolRestores().backedUp();
         services.metrics().backup().recordEnd(outcome.outcome(), request.requestedAt());
         services.metrics()
                 .recordResult(request.location(), outcome.status(), outcome.lockedUntil(), outcome.increment());

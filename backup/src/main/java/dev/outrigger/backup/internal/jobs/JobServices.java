@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.replacement.Replacement;
+import dev.outrigger.backup.internal.replacement.ToolRestores;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
@@ -29,6 +30,7 @@ public record JobServices(
         BackupMetrics metrics,
         RestoreGate restoreGate,
         Replacement replacement,
+        ToolRestores toolRestores,
         LongSupplier nanoTime) {
 
     private static final Log LOG = Log.of("outrigger.backup");

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.create.BackupReference;
 import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.replacement.ReplacementSearch;
+import dev.outrigger.backup.internal.replacement.ToolRestores;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
@@ -13,8 +14,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Finds the backups that a node may have its data from, in its replacement note and in its jobs. Safe for use by many threads. */
-public record NodePredecessors(ReplacementSearch search, TaskQueue queue) implements ClearTextGuard.Predecessors {
+/** Finds the backups that a node may have its data from, in its replacement note, its jobs and the restores by the backup tool. Safe for use by many threads. */
+public record NodePredecessors(ReplacementSearch search, TaskQueue queue, ToolRestores ofTool) implements ClearTextGuard.Predecessors {
 
     /** Returns the backup of the last restore, unless a backup has completed since. */
     public static Optional<BackupReference> restored(TaskQueue queue) {
@@ -38,6 +39,11 @@ public record NodePredecessors(ReplacementSearch search, TaskQueue queue) implem
     @Override
     public Optional<BackupReference> restored() {
         return restored(queue);
+    }
+
+    @Override
+    public Optional<String> encryptedOfTool() {
+        return ofTool.encryptedBackup();
     }
 
     @Override

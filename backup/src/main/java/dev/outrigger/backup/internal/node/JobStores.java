@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.replacement.ReplacementFile;
+import dev.outrigger.backup.internal.replacement.ToolRestores;
 import dev.outrigger.backup.internal.restore.FilePlanStore;
 import dev.outrigger.backup.internal.restore.MonitoredPlanStore;
 import dev.outrigger.backup.internal.task.FileTaskStore;
@@ -23,8 +24,9 @@ import java.util.stream.Stream;
  * @param tasks stores the task records
  * @param plans stores the plans, in files or in a store of the host, which is not closed
  * @param replacement stores what the node has found out since the directory was new
+ * @param toolRestores stores what the node has learned of restores by the backup tool
  */
-public record JobStores(TaskStore tasks, MonitoredPlanStore plans, ReplacementFile replacement)
+public record JobStores(TaskStore tasks, MonitoredPlanStore plans, ReplacementFile replacement, ToolRestores toolRestores)
         implements AutoCloseable {
 
     /** The directory for the parts of large uploads, below the state directory. */
@@ -53,7 +55,7 @@ public record JobStores(TaskStore tasks, MonitoredPlanStore plans, ReplacementFi
         try {
             PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
             return new JobStores(
-                    tasks, new MonitoredPlanStore(plans), created.orElseGet(() -> ReplacementFile.open(state)));
+                    tasks, new MonitoredPlanStore(plans), created.orElseGet(() -> ReplacementFile.open(state)), ToolRestores.open(state));
         } catch (IOException | RuntimeException e) {
             tasks.close();
             throw e;

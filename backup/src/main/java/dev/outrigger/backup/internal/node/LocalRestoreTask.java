@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.restore.RestoreJob;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestoredTable;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;
@@ -17,6 +18,8 @@ import java.util.Optional;
 
 /** Runs the restore of a node that is on its own. The node is unready while tables are missing, from the first attempt to the last. */
 final class LocalRestoreTask extends RestoreTask {
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     private final RestoreJob job;
 
@@ -30,6 +33,11 @@ final class LocalRestoreTask extends RestoreTask {
         Optional<RestorePlan> plan = plans.read(restore);
         if (plan.isEmpty()) {
             return savedResult();
+        }
+        if (services.toolRestores().supersede(restore)) {
+            LOG.warn("Restore {} is canceled, since the backup tool has restored this node after it was requested", restore);
+            control.log("canceled, since the backup tool has restored this node after this job was requested");
+            services.queue().cancel(control.task().id());
         }
         control.throwIfStopped();
         services.restoreGate().track(restore, job.missingTables());

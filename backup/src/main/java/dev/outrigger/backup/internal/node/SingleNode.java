@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.jobs.RestoreGate;
 import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.replacement.FoundMarkers;
 import dev.outrigger.backup.internal.restore.OrphanedStaging;
 import dev.outrigger.backup.internal.restore.RestoreJob;
 import dev.outrigger.backup.internal.restore.RestorePlan;
@@ -28,6 +29,8 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A node that is on its own: it has all shards, and decides alone. */
 public final class SingleNode implements Topology, RestoreService.Coordinator {
@@ -37,8 +40,10 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
     private final JobServices services;
     private final RestorePlans plans;
     private final RestoreGate restoreGate;
+    private final FoundMarkers markers;
 
-    public SingleNode(JobServices services) {
+    public SingleNode(JobServices services, FoundMarkers markers) {
+        this.markers = markers;
         this.services = services;
         this.plans = services.plans();
         this.restoreGate = services.restoreGate();
@@ -82,6 +87,7 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
 
     @Override
     public Task submit(RestorePlan plan) throws IOException {
+        services.toolRestores().save();
         try {
             plans.create(plan);
             return RestoreTask.enqueue(services.queue(), plan.restore());
@@ -98,11 +104,26 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
                         RestoreTask.TYPE,
                         options.withCleanupOnCancel(),
                         task -> new LocalRestoreTask(services, task).run());
+        List<RestorePlan> unfinished = readPlans();
+        unfinished.forEach(plan -> restoreGate.track(plan.restore(), plan.pendingTables()));
+        Stream<String> restores = Stream.concat(
+                unfinished.stream().map(plan -> plan.restore().value()),
+                unfinishedJobs().map(Task::payload));
+        services.toolRestores()
+                .learn(markers, () -> restores.collect(Collectors.toSet()), services.queue().now());
+    }
+
+    private List<RestorePlan> readPlans() {
         try {
-            plans.list().plans().forEach(plan -> restoreGate.track(plan.restore(), plan.pendingTables()));
+            return plans.list().plans();
         } catch (IOException e) {
             LOG.warn("The plans of restores cannot be read yet", e);
+            return List.of();
         }
+    }
+
+    private Stream<Task> unfinishedJobs() {
+        return services.queue().tasks(RestoreTask.TYPE).filter(job -> !job.state().isFinal());
     }
 
     /** Removes staged files without a plan, settles plans whose jobs have ended, and creates missing jobs. */
@@ -116,6 +137,10 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
             for (RestorePlan plan : found.plans()) {
                 recover(plan);
             }
+            // So that none waits for its next attempt. An attempt cancels its job too, should this fail.
+            unfinishedJobs()
+                    .filter(job -> services.toolRestores().supersede(new RestoreId(job.payload())))
+                    .forEach(job -> services.queue().cancel(job.id()));
         } catch (IOException | TaskRefusedException | TaskStoreException e) {
             LOG.error("Restores of the last process cannot continue now; the next start tries again", e);
         }

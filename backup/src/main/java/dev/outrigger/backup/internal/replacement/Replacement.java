@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  * </pre>
  *
  * <p>A hold is at the location, so it also binds the other members, and outlasts the next loss of the disk. Safe for use by many threads. No
- * lock is held while a store is asked.
+ * lock is held while a store is asked, except by {@link ToolRestoreHolds} for that one location.
  */
 public final class Replacement {
 
@@ -52,26 +52,38 @@ public final class Replacement {
     private final Set<Location> locations;
     private final Repositories repositories;
     private final OtherMembers members;
+    private final ReplacementSearch.Catalog catalog;
+    private final ToolRestoreHolds ofTool;
     private final Map<Location, OlderBackups> found = new ConcurrentHashMap<>();
 
     /** @param locations the roots, and those of the policies */
     public Replacement(
             ReplacementFile file,
+            ToolRestores toolRestores,
             BackupContext context,
             Set<Location> locations,
             Repositories repositories,
-            OtherMembers members) {
+            OtherMembers members,
+            ReplacementSearch.Catalog catalog) {
         this.file = file;
         this.context = context;
         this.writer = context.writer();
         this.locations = locations;
         this.repositories = repositories;
         this.members = members;
+        this.catalog = catalog;
+        this.ofTool = new ToolRestoreHolds(toolRestores, this, writer);
     }
 
     /** Returns empty if the node was upgraded, or the note has ended. Does not block. */
     public Optional<ReplacementState> state() {
         return file.state();
+    }
+
+    /** Returns the state unless the backup tool has brought the data back. Does not block. */
+    Optional<ReplacementState> stateOfNote() {
+        // In this order, since the state ends before the restore is forgotten.
+        return ofTool.hasEndedNote() ? Optional.empty() : state();
     }
 
     Set<Location> locations() {
@@ -83,22 +95,42 @@ public final class Replacement {
      *
      * @throws IOException if the older backups have no hold yet; no backup must begin then
      */
-    public void beforeBackup(BackupRepository repository) throws IOException {
+    public void beforeBackup(BackupRepository repository) throws IOException, RejectedRequestException {
         if (locations.contains(repository.location())) {
+            settleToolRestores(repository, false);
             hold(repository);
         }
         file.update(ReplacementState::withBackup);
     }
 
+    /** Tells whether a location has yet to learn of a restore by the backup tool. */
+    boolean hasToolRestoreFor(Location location) {
+        return ofTool.isDueAt(location);
+    }
+
+    /** Lets the holds at a location know what the backup tool has restored. */
+    void settleToolRestores(BackupRepository repository, boolean onlyRead)
+            throws IOException, RejectedRequestException {
+        ofTool.settle(repository, onlyRead);
+    }
+
     /** Called before a rule is applied. The node may have made backups at the location before that had a policy. */
-    public void beforeRule(BackupRepository repository) throws IOException {
+    public void beforeRule(BackupRepository repository) throws IOException, RejectedRequestException {
         if (state().filter(ReplacementState::backedUp).isPresent()) {
+            settleToolRestores(repository, false);
             hold(repository);
         }
     }
 
+    /** Lists the backups at a location that this node may need. */
+    OlderBackups find(BackupRepository repository, ReplacementState state)
+            throws IOException, RejectedRequestException {
+        return OlderBackups.find(
+                catalog, repository.location(), context, state.since(), of -> activeHolds(repository, of));
+    }
+
     /** Returns the sequence numbers of the holds of any writer that have not expired. */
-    NavigableSet<Long> activeHolds(BackupRepository repository, WriterName of) throws IOException {
+    private NavigableSet<Long> activeHolds(BackupRepository repository, WriterName of) throws IOException {
         Holds holds = Holds.read(repository, of);
         if (!holds.mayHaveExpired()) {
             return holds.sequences();
@@ -170,10 +202,15 @@ public final class Replacement {
     boolean askMembers() throws IOException {
         OtherMembers.Answers answers = members.ask();
         if (answers.established()) {
-            file.end();
+            end();
         }
         file.update(own -> answers.states().stream().reduce(own, ReplacementState::merge));
         return !answers.unknown();
+    }
+
+    /** Ends the note, but no hold. */
+    void end() throws IOException {
+        file.end();
     }
 
     /** Returns what the last search of this process has found at a location. */
@@ -206,6 +243,11 @@ public final class Replacement {
         }
     }
 
+    /** Remembers tables of a backup that are back, so that a restore of the others ends the note. */
+    void restoredSome(Location location, BackupId backup, Set<TableName> tables) throws IOException {
+        file.update(state -> state.withRestored(new ReplacementState.Restored(location, backup, tables)));
+    }
+
     /** Repeats what {@link #restored} has not finished. */
     void endIfRestored() throws IOException, RejectedRequestException {
         Optional<ReplacementState.Restored> restored = state().flatMap(ReplacementState::restored);
@@ -232,21 +274,14 @@ public final class Replacement {
                                     .isPresent())) {
                 return;
             }
-            Optional<Long> own = backup.get()
-                    .origin()
-                    .filter(origin -> origin.writer().equals(writer))
-                    .map(BackupOrigin::sequence);
-            Optional<Long> hold = own.map(holds::ceiling);
-            isHeld = hold.isPresent();
-            if (isHeld) {
-                // An earlier hold stays: after two losses, the restored backup may be an empty one from between them.
-                recordRestore(repository, all -> hold.get(), restored.tables());
-            } else if (own.isPresent()
+            isHeld = recordInOwnHold(repository, backup.get(), restored.tables());
+            if (!isHeld
+                    && ownSequence(backup.get()).isPresent()
                     && since.filter(backup.get().timestamp()::isBefore).isEmpty()) {
                 return;
             }
         }
-        file.end();
+        end();
         if (isHeld) {
             atEach(
                     locations.stream()
@@ -254,6 +289,32 @@ public final class Replacement {
                             .toList(),
                     repository -> recordRestore(repository, NavigableSet::last, restored.tables()));
         }
+    }
+
+    /** Records the restore of all tables of a backup as {@link #settle} does, and returns whether it has a hold that may expire now. */
+    boolean recordIfHeld(BackupRepository repository, Manifest backup, Set<TableName> tables)
+            throws IOException, RejectedRequestException {
+        Optional<ReplacementState> state = state();
+        // Only a backup without a rule can lack tables, and a large location takes long to list.
+        boolean lacksTables = state.isPresent()
+                && backup.origin().flatMap(BackupOrigin::rule).isEmpty()
+                && find(repository, state.get()).hasMoreTablesThan(backup);
+        return !lacksTables && recordInOwnHold(repository, backup, tables);
+    }
+
+    /** Returns false if the backup is that of another writer, or has no hold. */
+    private boolean recordInOwnHold(BackupRepository repository, Manifest backup, Set<TableName> tables)
+            throws IOException {
+        Optional<Long> hold = ownSequence(backup).map(Holds.read(repository, writer).sequences()::ceiling);
+        if (hold.isPresent()) {
+            // An earlier hold stays: after two losses, the restored backup may be an empty one from between them.
+            recordRestore(repository, all -> hold.get(), tables);
+        }
+        return hold.isPresent();
+    }
+
+    private Optional<Long> ownSequence(Manifest backup) {
+        return backup.origin().filter(origin -> origin.writer().equals(writer)).map(BackupOrigin::sequence);
     }
 
     /** Returns the backup if all its tables were restored. */
@@ -272,7 +333,7 @@ public final class Replacement {
     }
 
     /** Lets the holds from a sequence number on expire with the next backup of their tables. */
-    private void recordRestore(
+    void recordRestore(
             BackupRepository repository, ToLongFunction<NavigableSet<Long>> from, Set<TableName> restored)
             throws IOException {
         Holds holds = Holds.read(repository, writer);
@@ -295,7 +356,7 @@ public final class Replacement {
      * @throws IOException if a location fails; the holds at the others are released, and the note ends all the same
      */
     public void dismiss() throws IOException {
-        file.end();
+        end();
         atEach(locations, repository -> Holds.read(repository, writer).release());
     }
 

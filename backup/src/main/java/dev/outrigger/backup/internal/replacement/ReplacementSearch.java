@@ -40,7 +40,6 @@ public final class ReplacementSearch {
     private final Replacement replacement;
     private final BackupContext context;
     private final Repositories repositories;
-    private final Catalog catalog;
     private final List<Search> searches;
     private final AtomicBoolean logged = new AtomicBoolean();
 
@@ -64,12 +63,10 @@ public final class ReplacementSearch {
             Replacement replacement,
             BackupContext context,
             Repositories repositories,
-            Catalog catalog,
             Predicate<Location> onlyRead) {
         this.replacement = replacement;
         this.context = context;
         this.repositories = repositories;
-        this.catalog = catalog;
         this.searches = replacement.locations().stream()
                 .map(location -> new Search(location, onlyRead.test(location)))
                 .toList();
@@ -78,7 +75,7 @@ public final class ReplacementSearch {
     /** Returns the note as far as the locations were searched. */
     public Optional<ReplacementNote> note() {
         return replacement
-                .state()
+                .stateOfNote()
                 .flatMap(state -> ReplacementNote.of(
                         state.since(),
                         context.writer(),
@@ -125,7 +122,7 @@ public final class ReplacementSearch {
     public synchronized void startIfDue() {
         for (Search search : searches) {
             if (!closed
-                    && search.state().isPresent()
+                    && (search.state().isPresent() || replacement.hasToolRestoreFor(search.location))
                     && search.thread.filter(Thread::isAlive).isEmpty()
                     && now() - search.nextRun >= 0) {
                 Thread thread = new Thread(search, "outrigger-backup-search");
@@ -178,7 +175,7 @@ public final class ReplacementSearch {
         /** Returns empty if there is nothing to search for. A location that may fill is searched once in each process. */
         private Optional<ReplacementState> state() {
             return replacement
-                    .state()
+                    .stateOfNote()
                     .filter(state -> !state.clear().contains(location)
                             || (replacement.found(location).isEmpty() && state.mayFill(location)));
         }
@@ -186,6 +183,7 @@ public final class ReplacementSearch {
         @Override
         public void run() {
             try {
+                settleToolRestores();
                 if (replacement.askMembers() && state().isPresent() && now() - nextListing >= 0) {
                     long begin = now();
                     list();
@@ -200,6 +198,14 @@ public final class ReplacementSearch {
             nextRun = now() + backoff;
         }
 
+        private void settleToolRestores() throws IOException, RejectedRequestException {
+            if (replacement.hasToolRestoreFor(location)) {
+                try (BackupRepository repository = repositories.open(location)) {
+                    replacement.settleToolRestores(repository, onlyRead);
+                }
+            }
+        }
+
         private void list() throws IOException, RejectedRequestException {
             try (BackupRepository repository = repositories.open(location)) {
                 tryToHold(repository);
@@ -207,12 +213,7 @@ public final class ReplacementSearch {
                 if (state.isEmpty()) {
                     return;
                 }
-                OlderBackups older = OlderBackups.find(
-                        catalog,
-                        location,
-                        context,
-                        state.get().since(),
-                        writer -> replacement.activeHolds(repository, writer));
+                OlderBackups older = replacement.find(repository, state.get());
                 replacement.found(location, older);
                 replacement.searched(
                         location,

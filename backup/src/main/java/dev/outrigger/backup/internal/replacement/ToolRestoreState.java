@@ -1,0 +1,128 @@
+package dev.outrigger.backup.internal.replacement;
+
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.json.JsonFormatException;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a node remembers of restores by the backup tool. Immutable.
+ *
+ * @param learnedAt when the node has learned of the last one
+ * @param known the ids of the restores whose markers may still have a record
+ * @param superseded the ids of the node's own restores that were unfinished then
+ * @param encrypted names an encrypted backup among them for people, until the node has made a backup
+ * @param unsettled those of which the holds do not know yet, the oldest first
+ */
+record ToolRestoreState(
+        Optional<Instant> learnedAt,
+        Set<String> known,
+        Set<String> superseded,
+        Optional<String> encrypted,
+        List<Unsettled> unsettled) {
+
+    static final ToolRestoreState NONE =
+            new ToolRestoreState(Optional.empty(), Set.of(), Set.of(), Optional.empty(), List.of());
+
+    private static final int FORMAT_VERSION = 1;
+
+    /**
+     * A restore that is not yet recorded at all locations.
+     *
+     * @param tables those that have reached this node
+     * @param isWhole whether these are all tables of the backup
+     * @param recorded the locations whose holds know of the restore; empty unless the backup had a hold
+     */
+    record Unsettled(
+            String restore,
+            BackupId backup,
+            Instant backupTime,
+            Set<TableName> tables,
+            boolean isWhole,
+            Set<Location> recorded) {
+
+        Unsettled recordedAt(Location location) {
+            Set<Location> more =
+                    Stream.concat(recorded.stream(), Stream.of(location)).collect(Collectors.toUnmodifiableSet());
+            return new Unsettled(restore, backup, backupTime, tables, isWhole, more);
+        }
+
+        private void write(JsonWriter json) {
+            json.field("restore_id", restore)
+                    .field("backup_id", backup.value())
+                    .field("backup_time", backupTime)
+                    .strings("tables", sorted(tables))
+                    .field("whole", isWhole)
+                    .strings("recorded", sorted(recorded));
+        }
+
+        private static Unsettled read(JsonObject json) {
+            return new Unsettled(
+                    json.string("restore_id"),
+                    new BackupId(json.string("backup_id")),
+                    Instant.parse(json.string("backup_time")),
+                    parse(json, "tables", TableName::new),
+                    json.optionalBoolean("whole").orElse(false),
+                    parse(json, "recorded", Location::parse));
+        }
+    }
+
+    ToolRestoreState withKnown(Set<String> restores) {
+        return new ToolRestoreState(learnedAt, restores, superseded, encrypted, unsettled);
+    }
+
+    ToolRestoreState withBackup() {
+        return new ToolRestoreState(learnedAt, known, superseded, Optional.empty(), unsettled);
+    }
+
+    ToolRestoreState withUnsettled(List<Unsettled> restores) {
+        return new ToolRestoreState(learnedAt, known, superseded, encrypted, restores);
+    }
+
+    void write(JsonWriter json) {
+        json.field("format_version", FORMAT_VERSION)
+                .field("learned_at", learnedAt.map(Instant::toString).orElse(null))
+                .strings("known", sorted(known))
+                .strings("superseded", sorted(superseded))
+                .field("encrypted", encrypted.orElse(null))
+                .objects("unsettled", unsettled, (fields, restore) -> restore.write(fields));
+    }
+
+    private static List<String> sorted(Set<?> values) {
+        return values.stream().map(Object::toString).sorted().toList();
+    }
+
+    /** @throws IOException if the fields are malformed, or of a later version */
+    static ToolRestoreState read(JsonObject json) throws IOException {
+        try {
+            if (json.longValue("format_version") != FORMAT_VERSION) {
+                throw new IOException("A later version has written the record of restores by the backup tool");
+            }
+            return new ToolRestoreState(
+                    json.optionalString("learned_at").map(Instant::parse),
+                    parse(json, "known", Function.identity()),
+                    parse(json, "superseded", Function.identity()),
+                    json.optionalString("encrypted"),
+                    json.objects("unsettled").stream().map(Unsettled::read).toList());
+        } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
+            throw new IOException("The record of restores by the backup tool is damaged", e);
+        }
+    }
+
+    private static <T> Set<T> parse(JsonObject json, String name, Function<String, T> parser) {
+        return json.optionalStrings(name).orElse(List.of()).stream()
+                .map(parser)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,178 @@
+package dev.outrigger.backup.internal.replacement;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.outrigger.backup.internal.host.ToolRestore;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.replacement.ToolRestoreState.Unsettled;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.json.JsonFormatException;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Learns once of each restore that the backup tool has made while the node was stopped, and stores that in the state directory.
+ *
+ * <pre>
+ *   marker with a record ──► state stored, with the id of the restore ──► marker cut ──► id forgotten
+ * </pre>
+ *
+ * <p>So a crash at any step neither loses a restore, nor lets it supersede a job that was requested later. Safe for use by many threads.
+ */
+public final class ToolRestores {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private static final String NAME = "tool-restores.json";
+    private static final int MAX_BYTES = 16 * 1024 * 1024;
+
+    private final Path file;
+
+    /** Changed only under the lock of this object. */
+    private volatile ToolRestoreState state;
+
+    /** The markers that keep their records until the state is stored. Guarded by this. */
+    private Optional<FoundMarkers> unsaved = Optional.empty();
+
+    private ToolRestores(Path file, ToolRestoreState state) {
+        this.file = file;
+        this.state = state;
+    }
+
+    /** Reads what earlier processes have learned. */
+    public static ToolRestores open(Path directory) {
+        Path file = directory.resolve(NAME);
+        try {
+            return new ToolRestores(
+                    file, ToolRestoreState.read(JsonReader.object(Files.readAllBytes(file), MAX_BYTES)));
+        } catch (NoSuchFileException e) {
+            return new ToolRestores(file, ToolRestoreState.NONE);
+        } catch (IOException | JsonFormatException e) {
+            LOG.warn(
+                    "{} cannot be read, so this node has forgotten what the backup tool has restored. Delete the file",
+                    file,
+                    e);
+            return new ToolRestores(file, ToolRestoreState.NONE);
+        }
+    }
+
+    /**
+     * Called once, before the node takes requests and runs jobs.
+     *
+     * @param unfinished returns the ids of the node's own restores that would continue
+     */
+    public synchronized void learn(FoundMarkers markers, Supplier<Set<String>> unfinished, Instant now) {
+        if (markers.restores().isEmpty()) {
+            return;
+        }
+        if (!state.known().containsAll(markers.restores())) {
+            List<Unsettled> unsettled = new ArrayList<>(state.unsettled());
+            Optional<String> encrypted = state.encrypted();
+            for (ToolRestore restore : markers.records()) {
+                Optional<Unsettled> learned = state.known().contains(restore.restore().value())
+                        ? Optional.empty()
+                        : unsettled(restore, markers.tablesOf(restore));
+                if (learned.isPresent()) {
+                    unsettled.removeIf(earlier -> earlier.restore().equals(learned.get().restore()));
+                    unsettled.add(learned.get());
+                    String name = learned.get().backup().clientId() + " at " + restore.location();
+                    encrypted = restore.isEncrypted() ? Optional.of(name) : encrypted;
+                }
+            }
+            state = new ToolRestoreState(
+                    Optional.of(now), markers.restores(), unfinished.get(), encrypted, List.copyOf(unsettled));
+        }
+        unsaved = Optional.of(markers);
+        try {
+            save();
+        } catch (IOException e) {
+            LOG.warn("{} cannot be written. The node tries again when its state directory has space", file, e);
+        }
+    }
+
+    private static Optional<Unsettled> unsettled(ToolRestore restore, Set<TableName> here) {
+        BackupId backup;
+        try {
+            backup = new BackupId(restore.backup());
+        } catch (IllegalArgumentException e) {
+            LOG.warn("The marker of restore {} by the backup tool names no backup", restore.restore(), e);
+            return Optional.empty();
+        }
+        boolean isWhole = here.containsAll(restore.tables());
+        LOG.info(
+                "The backup tool has restored backup {} from {}. This node has {} of its {} tables",
+                backup.clientId(),
+                restore.location(),
+                here.size(),
+                restore.tables().size());
+        return Optional.of(
+                new Unsettled(restore.restore().value(), backup, restore.backupTime(), here, isWhole, Set.of()));
+    }
+
+    /** Stores what was learned, unless that is done. No restore may be requested before, or the next start would supersede it. */
+    public synchronized void save() throws IOException {
+        if (unsaved.isPresent()) {
+            FoundMarkers markers = unsaved.get();
+            write(state);
+            markers.cut();
+            unsaved = Optional.empty();
+            update(saved -> saved.withKnown(markers.restores()));
+        }
+    }
+
+    synchronized void update(UnaryOperator<ToolRestoreState> change) throws IOException {
+        save();
+        ToolRestoreState changed = change.apply(state);
+        if (!changed.equals(state)) {
+            write(changed);
+            state = changed;
+        }
+    }
+
+    private void write(ToolRestoreState content) throws IOException {
+        DurableFile.write(file, JsonWriter.object(content::write));
+        DurableFile.forceDirectory(requireNonNull(file.toAbsolutePath().getParent()));
+    }
+
+    List<Unsettled> unsettled() {
+        return state.unsettled();
+    }
+
+    /** Tells whether a restore of the node is older than one by the tool, whose tables it must not replace. */
+    public boolean supersede(RestoreId restore) {
+        return state.superseded().contains(restore.value());
+    }
+
+    /** Returns when the node has learned of the last restore. */
+    public Optional<Instant> learnedAt() {
+        return state.learnedAt();
+    }
+
+    /** Names an encrypted backup that the tool has restored, unless the node has made a backup since. */
+    public Optional<String> encryptedBackup() {
+        return state.encrypted();
+    }
+
+    /** Called when a backup has completed. */
+    public void backedUp() {
+        try {
+            update(ToolRestoreState::withBackup);
+        } catch (IOException e) {
+            LOG.debug("{} cannot be written; the next backup tries again", file, e);
+        }
+    }
+}
