@@ -84,6 +84,8 @@ public enum Setting {
     BACKUP_INCREMENTAL("the number of backups in a series, 2 to 100, or none"),
     /** Whether schedules and retention rules are paused. */
     BACKUP_PAUSED("true or false"),
+    /** Whether a node with a new state directory stays unready until it knows that it needs no restore. */
+    BACKUP_WAIT_FOR_RESTORE("true or false"),
     /** The file with the public keys to which backups are encrypted. */
     BACKUP_RECIPIENTS_FILE("a file with public keys of age, or none"),
     /** The file with the private keys that decrypt backups. */

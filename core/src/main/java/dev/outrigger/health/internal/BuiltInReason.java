@@ -43,6 +43,12 @@ public enum BuiltInReason {
             "the host's exception in the `outrigger.backup` log.",
             "Fix the error shown in the outrigger.backup log, or restore the table. The node keeps trying to open it."),
 
+    RESTORE_WAIT(
+            "gate:backup-wait-for-restore",
+            "The node has a new state directory. It has found older backups of its own, or has not searched all its locations yet.",
+            "the message in `/ready`, which names the backup or the location.",
+            "Restore the backup, or dismiss the replacement notice if no data is missing. If a location cannot be searched, repair it."),
+
     MAINTENANCE(
             "gate:maintenance",
             "An operator has taken the node out of traffic. The message is the reason that they gave.",

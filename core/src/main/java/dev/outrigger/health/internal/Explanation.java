@@ -112,8 +112,10 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
         if (gate.isMaintenance()) {
             return new Explanation(describe(gate), BuiltInReason.MAINTENANCE);
         }
-        if (BuiltInReason.CLOSED_TABLES.label().equals(GATE + gate.libraryName().orElse(""))) {
-            return new Explanation(describe(gate), BuiltInReason.CLOSED_TABLES);
+        for (BuiltInReason reason : List.of(BuiltInReason.CLOSED_TABLES, BuiltInReason.RESTORE_WAIT)) {
+            if (reason.label().equals(GATE + gate.libraryName().orElse(""))) {
+                return new Explanation(describe(gate), reason);
+            }
         }
         boolean restoring = BuiltInReason.RESTORING.label().equals(GATE + gate.name());
         return new Explanation(describe(gate), restoring ? BuiltInReason.RESTORING : BuiltInReason.GATE);

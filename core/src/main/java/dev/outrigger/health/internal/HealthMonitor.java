@@ -106,6 +106,9 @@ public final class HealthMonitor implements AutoCloseable {
         heartbeatAt = clock.elapsedNanos();
         report = newReport(0);
         gates.attach(this::publishNow);
+        for (ScheduledCheck check : checks) {
+            check.onChange(() -> callSoon(check));
+        }
     }
 
     /** Returns a builder of a monitor without checks. */
@@ -337,6 +340,13 @@ public final class HealthMonitor implements AutoCloseable {
             running |= check.isRunning();
         }
         return Math.max(MIN_WAIT, running ? Math.min(wait, MAX_WAIT_DURING_CALLS) : wait);
+    }
+
+    private void callSoon(ScheduledCheck check) {
+        synchronized (lock) {
+            check.makeDue();
+        }
+        thread.wake();
     }
 
     /** Publishes a report on the calling thread, so that the change is visible when the call returns. */

@@ -132,6 +132,18 @@ final class ScheduledCheck {
         return grace == null ? Long.MAX_VALUE : grace.untilNextUpdate(clock.elapsedNanos());
     }
 
+    /** Passes a listener to the check, if that reports its changes. */
+    void onChange(Runnable listener) {
+        if (check instanceof LibraryCheck library && library.delegate() instanceof WatchedCheck watched) {
+            watched.watch(listener);
+        }
+    }
+
+    /** Has the next call start as soon as none is running. */
+    void makeDue() {
+        dueAt = clock.elapsedNanos();
+    }
+
     boolean isRunning() {
         return call != null;
     }
