@@ -63,7 +63,7 @@ groups:
           runbook: docs/troubleshooting.md#redundancylost
 
       - alert: CheckFailing
-        # Among these checks are backup-latest, backup-locations and backup-upkeep.
+        # Among these checks are backup-latest, backup-locations, backup-replacement and backup-upkeep.
         expr: outrigger_health_status{critical="false"} == 0
         for: 15m
         labels:

@@ -269,6 +269,20 @@ tests:
               summary: 'If n1:8080 goes down too, data may be unavailable'
               description: 'Do not restart this node. GET /cluster/restart-safety says which members to bring back first, or which shards lack replicas.'
               runbook: 'docs/troubleshooting.md#redundancylost'
+  # A node may have lost its data.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_health_status{job="db", instance="n1:8080", check="backup-replacement", kind="readiness", critical="false"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: CheckFailing
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n1:8080', check: 'backup-replacement', kind: 'readiness', critical: 'false', severity: 'warning'}
+            exp_annotations:
+              summary: 'The check backup-replacement of n1:8080 fails'
+              description: 'The node still serves requests. GET /health/checks/backup-replacement on this node says what is wrong, and what to do.'
+              runbook: 'docs/troubleshooting.md#checkfailing'
   # A check that is not critical fails. A degraded one, and a critical one, are no reason.
   - interval: 1m
     input_series:

@@ -38,7 +38,9 @@ import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobs;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
+import dev.outrigger.backup.internal.replacement.ReplacementCheck;
 import dev.outrigger.backup.internal.replacement.ReplacementSearch;
+import dev.outrigger.backup.internal.replacement.RestoreWait;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.internal.schedule.BackupScheduler;
@@ -148,6 +150,8 @@ public final class Backups implements Extension, AutoCloseable {
     private final Topology topology;
     private final LatestBackups latest;
     private final ReplacementSearch search;
+    private final ReplacementCheck replacementCheck;
+    private final Optional<RestoreWait> restoreWait;
 
     Backups(BackupsBuilder settings, JobStores jobStores) {
         this.jobStores = jobStores;
@@ -188,12 +192,8 @@ public final class Backups implements Extension, AutoCloseable {
                 services.repositories(),
                 settings::isOnlyRead);
 
-        this.locationCheck = new LocationCheck(
-                policies.locations().isEmpty() ? settings.roots : policies.locations(),
-                settings::isOnlyRead,
-                services,
-                new BackupHistory(this::jobs, topology::writesTo),
-                () -> !startedByHost || started);
+        this.replacementCheck = new ReplacementCheck(search::note);
+        this.locationCheck = newLocationCheck(settings);
         this.upkeepCheck =
                 new UpkeepCheck(services, maintenance, topology.tableWriter(), settings.writableRoots(), () -> started);
         this.unusedSettings = new UnusedSettings(settings);
@@ -201,7 +201,33 @@ public final class Backups implements Extension, AutoCloseable {
         addTaskTypes(settings.taskOptions, settings.keys.clearAllowed());
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
+        this.restoreWait = newRestoreWait(settings); // After the topology has learned what the backup tool has restored.
+        services.replacement().watch(this::replacementChanged);
         closedTables.start();
+    }
+
+    private LocationCheck newLocationCheck(BackupsBuilder settings) {
+        return new LocationCheck(
+                policies.locations().isEmpty() ? settings.roots : policies.locations(),
+                settings::isOnlyRead,
+                services,
+                new BackupHistory(this::jobs, topology::writesTo),
+                () -> !startedByHost || started);
+    }
+
+    private Optional<RestoreWait> newRestoreWait(BackupsBuilder settings) {
+        return settings.waitForRestore
+                ? Optional.of(RestoreWait.open(
+                        settings.stateDirectory, services.replacement(), search, policies.safeguards()))
+                : Optional.empty();
+    }
+
+    private void replacementChanged() {
+        replacementCheck.update();
+        if (restoreWait.isPresent() && restoreWait.get().update() && startCalled.get()) {
+            scheduled = false;
+            schedule();
+        }
     }
 
     Collection<Task> jobs() {
@@ -281,6 +307,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .check(LocationCheck.NAME, LocationCheck.OPTIONS, locationCheck)
                 .check(LatestBackups.CHECK, LatestBackups.OPTIONS, () -> outlook.addTo(latest.check()))
                 .check(UpkeepCheck.NAME, UpkeepCheck.OPTIONS, upkeepCheck)
+                .check(ReplacementCheck.NAME, ReplacementCheck.OPTIONS, replacementCheck)
                 .check(BackupSettings.CHECK, BackupSettings.OPTIONS, unusedSettings)
                 .routes(this::routes)
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
@@ -298,6 +325,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);
         keysCheck.ifPresent(check -> new LibraryRegistrar(registrar).check(KeysCheck.NAME, KeysCheck.OPTIONS, check));
+        restoreWait.ifPresent(wait -> new LibraryRegistrar(registrar).gate(wait.gate()));
         if (!startedByHost) {
             // Probes are answered before the start hooks run. A host that starts the jobs may wait for readiness first.
             new LibraryRegistrar(registrar).gate(jobsGate);
@@ -409,7 +437,8 @@ public final class Backups implements Extension, AutoCloseable {
         } catch (IOException e) {
             LOG.debug("What the backup tool has restored cannot be recorded yet", e);
         }
-        if (started || !startedByHost) {
+        // A host that starts the jobs may wait for readiness first, which then needs the search.
+        if (started || !startedByHost || restoreWait.isPresent()) {
             search.startIfDue();
         }
         if (started && !scheduled) {

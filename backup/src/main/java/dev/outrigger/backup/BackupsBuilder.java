@@ -99,6 +99,7 @@ public final class BackupsBuilder {
             Math.min(MAX_DEFAULT_PARALLEL_SHARDS, Runtime.getRuntime().availableProcessors());
     Compression compression = Compression.DEFAULT.withWorkers(2);
     boolean startedByHost;
+    boolean waitForRestore;
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
 
@@ -181,6 +182,7 @@ public final class BackupsBuilder {
         settings.ifListed(Setting.BACKUP_ONLY_READ, locations -> replace(onlyRead, locations));
         settings.ifSet(Setting.ALLOW_UNCONDITIONAL_STORE, word -> unconditionalAllowed = OperatorS3Settings.flag(word));
         settings.ifSet(Setting.BACKUP_ALLOW_CLEAR, word -> keySources.clearAllowed = OperatorS3Settings.flag(word));
+        settings.ifSet(Setting.BACKUP_WAIT_FOR_RESTORE, word -> waitForRestore = OperatorS3Settings.flag(word));
         keySources.add(settings);
         OperatorS3Settings operator = new OperatorS3Settings(settings);
         s3 = operator.replace(s3);
@@ -590,6 +592,23 @@ public final class BackupsBuilder {
      */
     public BackupsBuilder startedByHost() {
         startedByHost = true;
+        return this;
+    }
+
+    /**
+     * Keeps a node with a new state directory unready, so that it serves no empty tables after it has lost its disk.
+     * The node waits until it has searched its roots and the locations of its policies. If it finds backups of its
+     * own writer, it goes on waiting until an operator restores one or dismisses the replacement notice. Meanwhile
+     * its schedules and retention rules are paused. The wait continues after a restart, and fails neither
+     * {@code /livez} nor {@code /startup}.
+     *
+     * <p>With {@link #startedByHost()}, do not wait for readiness before {@link Backups#start()}, because no restore
+     * could run. A member of a cluster cannot wait: {@link #open()} then throws an {@link IllegalArgumentException}.
+     *
+     * <p>Default: a node that may have lost its data is ready, but degraded.
+     */
+    public BackupsBuilder waitForRestore() {
+        waitForRestore = true;
         return this;
     }
 

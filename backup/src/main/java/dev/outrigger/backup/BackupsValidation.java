@@ -31,6 +31,11 @@ final class BackupsValidation {
         if (isMember && settings.writer.isEmpty()) {
             throw new IllegalArgumentException("writer: none (expected: the name of the cluster)");
         }
+        if (isMember && settings.waitForRestore) {
+            throw new IllegalArgumentException("backup-wait-for-restore: true (expected: false in a cluster, whose new"
+                    + " members get their data from the others). Remove the setting, or waitForRestore() in code."
+                    + " If the whole cluster is lost, keep clients away and set backup-paused until it is restored");
+        }
         settings.writer(); // A node id can be too long for the name of a writer.
         settings.keys.check(settings.policies.paused() ? List.of() : settings.policies.policies());
         for (BackupPolicy policy : settings.policies.policies()) {

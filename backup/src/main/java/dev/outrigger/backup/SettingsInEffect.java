@@ -31,12 +31,14 @@ final class SettingsInEffect {
     private final S3Settings s3;
     private final BackupPolicies policies;
     private final KeysInEffect keys;
+    private final boolean waitForRestore;
 
     SettingsInEffect(BackupsBuilder builder) {
         this.roots = Set.copyOf(builder.roots);
         this.onlyRead = Set.copyOf(builder.onlyRead);
         this.s3 = builder.s3InUse();
         this.policies = builder.policies;
+        this.waitForRestore = builder.waitForRestore;
         this.keys = new KeysInEffect(builder.keySources, builder.keys);
     }
 
@@ -60,6 +62,7 @@ final class SettingsInEffect {
             case BACKUP_ONLY_READ -> locations(alone, setting).equals(onlyRead);
             case BACKUP_LOCATION -> TypedValues.is(text, "none") || isLocation(Location.parse(text));
             case BACKUP_PAUSED -> operatorPolicy(List.of(alone)).paused() == policies.pauseSet();
+            case BACKUP_WAIT_FOR_RESTORE -> OperatorS3Settings.flag(text) == waitForRestore;
             case ALLOW_UNCONDITIONAL_STORE -> OperatorS3Settings.flag(text) == s3.unconditionalAllowed();
             case S3_ENDPOINT, S3_REGION, S3_ENCRYPTION, S3_KMS_KEY, S3_STORAGE_CLASS, S3_IGNORED_LIFECYCLE_RULE ->
                 meaning(new OperatorS3Settings(alone).replace(s3)).equals(meaning(s3));

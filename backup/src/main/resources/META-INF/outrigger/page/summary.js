@@ -24,7 +24,7 @@ export const restoreWarnings = ({ health }) =>
         .map(warning => h('p', { class: 'note restore-warning' }, h('b', {}, 'The latest backup warns: '), `${warning}.`));
 
 /**
- * Returns the replacement notice, if there is one. It is not listed as a problem, because a new node may simply share its location with others.
+ * Returns the replacement notice, if there is one. Only backups of the node's own writer are a problem too, because a new node may share its location with others.
  *
  * @type {(state: State) => Element | undefined}
  */

@@ -7,6 +7,7 @@ import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -107,9 +108,15 @@ class ClusterReplacementTest {
     void oneMemberDismissesTheNoteForAll() throws Exception {
         loseTheDisks("n1", "n2", "n3");
         awaitAnswer("restore its backup real (", "n1", "n2", "n3");
+        assertThat(statusOf("n2")).isEqualTo(HealthStatus.UNHEALTHY);
         assertThat(TestNode.responseText(cluster.node("n1").send(Method.DELETE, "/replacement", "")))
                 .startsWith("204");
         awaitAnswer("\"replacement\":null,\"state\":null", "n2", "n3");
+        assertThat(statusOf("n2")).isEqualTo(HealthStatus.HEALTHY);
+    }
+
+    private HealthStatus statusOf(String member) throws Exception {
+        return cluster.node(member).sidecar.checks.get("backup-replacement").check().status();
     }
 
     /** Gives the hosts of some members a route with the path of the library's, from their next start on. Returns its calls. */
@@ -161,5 +168,6 @@ class ClusterReplacementTest {
         assertThat(idsAfterTheRuleOf("n3")).containsExactly("next");
         awaitAnswer(upgraded ? "\"state\":null" : "\"clear\":[\"s3://bucket\",\"" + TEST_LOCATION, "n3");
         assertThat(cluster.node("n3").get("/replacement")).contains("\"replacement\":null");
+        assertThat(statusOf("n3")).isEqualTo(HealthStatus.HEALTHY);
     }
 }

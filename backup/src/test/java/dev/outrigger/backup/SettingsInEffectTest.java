@@ -85,6 +85,7 @@ class SettingsInEffectTest {
         backup-keep-yearly=2
         backup-incremental=5
         backup-paused=true
+        backup-wait-for-restore=true
         """.lines().map(line -> line.split("=", 2)).forEach(pair -> all.put(pair[0], pair[1]));
         all.put("backup-signing-key-file", file("signing", SIGNING_KEY));
         all.put("backup-accept-signing-key-file", file("old", OLD_KEY));
@@ -98,6 +99,7 @@ class SettingsInEffectTest {
                 .apply(builder)
                 .acceptSigningKey(OLD_KEY.getBytes(UTF_8))
                 .acceptUnsigned()
+                .waitForRestore()
                 .allowClear()
                 .root("s3://second")
                 .onlyRead("s3://second")

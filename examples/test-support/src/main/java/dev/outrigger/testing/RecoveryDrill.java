@@ -30,6 +30,9 @@ public final class RecoveryDrill implements AutoCloseable {
     /** The heading of the guide that only the drill of a cluster follows. */
     public static final String LOST_MEMBER = "One member of a cluster";
 
+    /** The heading of the guide that only a node with directories as tables can follow. */
+    public static final String STOPPED_NODE = "Restore a stopped node";
+
     private final PageCommands guide;
     private final Path signingKey;
     private final S3Proxy bucket;

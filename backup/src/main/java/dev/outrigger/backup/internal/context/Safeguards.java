@@ -4,12 +4,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a node must not do, because its sidecar was given settings that its backups do not use. Nothing is forbidden until the sidecar starts,
- * so ask at each use. Safe for use by many threads.
+ * What a node must not do, because its sidecar was given settings that its backups do not use, or because it waits for a restore.
+ * Both change while the node runs, so ask at each use. Safe for use by many threads.
  */
 public final class Safeguards {
 
     private volatile Active active = new Active(Optional.empty(), false, Optional.empty(), Optional.empty());
+
+    private volatile boolean waitsForRestore;
 
     /**
      * The safeguards that apply.
@@ -39,6 +41,14 @@ public final class Safeguards {
 
     public Active active() {
         return active;
+    }
+
+    public boolean waitsForRestore() {
+        return waitsForRestore;
+    }
+
+    public void waitForRestore(boolean waits) {
+        waitsForRestore = waits;
     }
 
     public void activate(Active newActive) {

@@ -56,6 +56,8 @@ public final class Replacement {
     private final ToolRestoreHolds ofTool;
     private final Map<Location, OlderBackups> found = new ConcurrentHashMap<>();
 
+    private volatile Runnable listener = () -> {};
+
     /** @param locations the roots, and those of the policies */
     public Replacement(
             ReplacementFile file,
@@ -211,6 +213,16 @@ public final class Replacement {
     /** Ends the note, but no hold. */
     void end() throws IOException {
         file.end();
+        changed();
+    }
+
+    /** Sets who is told when the note or the progress of a search may have changed. Any thread may call it. */
+    public void watch(Runnable newListener) {
+        listener = newListener;
+    }
+
+    void changed() {
+        listener.run();
     }
 
     /** Returns what the last search of this process has found at a location. */

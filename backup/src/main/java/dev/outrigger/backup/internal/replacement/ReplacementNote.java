@@ -86,6 +86,22 @@ public record ReplacementNote(
         return own.map(any -> "This node may have lost its data");
     }
 
+    /** Returns why a node that has found backups of its own writer is degraded. */
+    String cause() {
+        return "this node may have lost its data: it started with a new state directory at " + ReadableUnits.time(since)
+                + ", and has found older backups of its writer " + own.orElseThrow().value();
+    }
+
+    /** Returns what an operator does about the {@link #cause}. */
+    String remedy() {
+        List<BackupEntry> ofOwn =
+                backups.stream().filter(backup -> writer(backup).equals(own)).toList();
+        String restore = ofOwn.isEmpty()
+                ? "give the node the signing key of these backups, and restore one"
+                : "restore its backup " + describe(ofOwn);
+        return "If data is missing, " + restore + ". Otherwise dismiss the notice with " + dismissRequest;
+    }
+
     /** Returns the notice as whole sentences. */
     public String message() {
         StringJoiner text = new StringJoiner(" ");

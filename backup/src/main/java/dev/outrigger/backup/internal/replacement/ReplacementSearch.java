@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -84,6 +85,15 @@ public final class ReplacementSearch {
                                 .flatMap(search -> replacement.found(search.location).stream())
                                 .toList(),
                         context.dismissRequest()));
+    }
+
+    /** Says for each location that may have backups of the own writer why that is not known yet. */
+    List<String> unsearched() {
+        Set<Location> clear = replacement.state().map(ReplacementState::clear).orElse(Set.of());
+        return searches.stream()
+                .filter(search -> !clear.contains(search.location))
+                .flatMap(search -> search.doubt.map(why -> search.location + " " + why).stream())
+                .toList();
     }
 
     /**
@@ -163,6 +173,9 @@ public final class ReplacementSearch {
         /** Guarded by the enclosing object. */
         private Optional<Thread> thread = Optional.empty();
 
+        /** Why the location may have older backups of the own writer, as the rest of a sentence about it. */
+        private volatile Optional<String> doubt = Optional.of("is being searched");
+
         private volatile long nextRun = now();
         private long nextListing = nextRun;
         private long backoff = POLL.toNanos();
@@ -194,8 +207,17 @@ public final class ReplacementSearch {
                 // The check of the locations tells operators why.
                 LOG.debug("The search for older backups at {} has failed", location, e);
                 backoff = Math.min(2 * backoff, REFRESH.toNanos());
+                doubt = doubt.map(before -> "cannot be searched" + reason(e));
+                replacement.changed();
             }
             nextRun = now() + backoff;
+        }
+
+        private static String reason(Throwable failure) {
+            if (failure instanceof IOException io) {
+                return ": " + Repositories.describe(io);
+            }
+            return failure instanceof RejectedRequestException ? ": " + failure.getMessage() : "";
         }
 
         private void settleToolRestores() throws IOException, RejectedRequestException {
@@ -214,11 +236,17 @@ public final class ReplacementSearch {
                     return;
                 }
                 OlderBackups older = replacement.find(repository, state.get());
+                boolean isHeld = state.get().held().contains(location);
+                // Only a hold tells that a backup which cannot be read is one of the own writer.
+                boolean isKnown = (older.complete() && (isHeld || (onlyRead && older.unreadable() == 0)))
+                        || repository.index().entries(context.writer()).isEmpty();
                 replacement.found(location, older);
-                replacement.searched(
-                        location,
-                        older.isNone() && (onlyRead || state.get().held().contains(location)));
+                replacement.searched(location, older.isNone() && (onlyRead || isHeld));
+                doubt = isKnown
+                        ? Optional.empty()
+                        : Optional.of("has backups of this node's writer that it cannot read or cannot protect with a hold");
             }
+            replacement.changed();
             replacement.endIfRestored();
             note().filter(any -> !logged.getAndSet(true))
                     .ifPresent(note -> note.headline()

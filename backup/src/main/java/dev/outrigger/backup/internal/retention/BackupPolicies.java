@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The backup policies of all locations. Only the safeguards change, when the sidecar starts.
+ * The backup policies of all locations. Only the safeguards change.
  *
  * @param policies at most one for each location
  * @param pauseSet whether the settings of the backups stop all schedules and retention rules
  * @param ofOperator tells what an operator's settings have changed, if they have changed a policy
- * @param safeguards what the settings of the sidecar forbid
+ * @param safeguards what the settings of the sidecar, or the wait for a restore, forbid
  */
 public record BackupPolicies(
         List<BackupPolicy> policies, boolean pauseSet, Optional<KeepSettings> ofOperator, Safeguards safeguards) {
@@ -51,9 +51,20 @@ public record BackupPolicies(
         this(policies, pauseSet, ofOperator, new Safeguards());
     }
 
-    /** Tells whether an operator has stopped all schedules and retention rules. Ask at each use: the start of the sidecar may change it. */
+    /** Tells whether all schedules and retention rules are stopped. Ask at each use, since the safeguards change. */
     public boolean paused() {
+        return isPausedByOperator() || safeguards.waitsForRestore();
+    }
+
+    private boolean isPausedByOperator() {
         return pauseSet || safeguards.active().pause();
+    }
+
+    /** Tells people why backups are {@link #paused}. */
+    public String describePause() {
+        return isPausedByOperator()
+                ? PAUSED
+                : "backups are paused while backup-wait-for-restore keeps the node unready: nothing scheduled runs, and no retention rule deletes";
     }
 
     /** Returns why no retention rule deletes now, as a clause that can follow "while". */
@@ -65,7 +76,7 @@ public record BackupPolicies(
 
     /** Returns the warning of a cleanup while no retention rule deletes. */
     public Optional<String> suspensionWarning() {
-        return paused() ? Optional.of(PAUSED) : suspension().map("no retention rule deletes while "::concat);
+        return paused() ? Optional.of(describePause()) : suspension().map("no retention rule deletes while "::concat);
     }
 
     public Optional<BackupPolicy> at(Location location) {

@@ -142,7 +142,7 @@ public class BackupScheduler implements TaskHandler {
         ScheduledJob job = run.job();
         Optional<JobTimetable> timing = timing(job);
         if (policies.paused() && EndedBackup.isRetriedRun(context.task())) {
-            throw TaskFailure.terminal(BackupPolicies.PAUSED);
+            throw TaskFailure.terminal(policies.describePause());
         }
         if (timing.isEmpty()) {
             return TaskResult.none(); // The policy was removed or paused.

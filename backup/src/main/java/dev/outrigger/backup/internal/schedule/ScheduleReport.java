@@ -92,7 +92,7 @@ public final class ScheduleReport {
 
     private String outlook(Optional<NextBackup> next) {
         if (policies.paused()) {
-            return "; " + BackupPolicies.PAUSED;
+            return "; " + policies.describePause();
         }
         return next.map(run -> (run.at().isBefore(clock.instant())
                                 ? "; a backup has been due since "

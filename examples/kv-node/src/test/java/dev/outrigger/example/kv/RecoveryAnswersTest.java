@@ -143,12 +143,15 @@ class RecoveryAnswersTest {
         start("mq-1");
         backUp(root);
         start("mq-1");
-        awaitText("ATTENTION " + LOST + " (see 'note' below)\n", "restore its backup real (");
+        awaitText("DEGRADED  " + LOST + " (see 'note' below); ", "If data is missing, restore its backup real (");
         assertThat(client.get("/?verbose").body()).doesNotContain("replaces", "All is well");
         assertThat(client.get("/api/v1/status").body())
-                .contains("\"health\":\"healthy\",\"message\":\"" + LOST + "\"", "\"headline\":\"" + LOST + "\"");
+                .contains("\"health\":\"degraded\",\"message\":\"" + LOST + "; ", "\"headline\":\"" + LOST + "\"");
         assertThat(List.of("/ready", "/health", "/startup"))
                 .allMatch(probe -> client.get(probe).statusCode() == 200);
+        assertThat(client.get("/metrics").body())
+                .as("the series for which the alert CheckFailing fires")
+                .containsPattern("outrigger_health_status\\{check=\"backup-replacement\",.*critical=\"false\"} 0(\\.0)?\n");
 
         client.send(
                 "POST",
@@ -166,7 +169,29 @@ class RecoveryAnswersTest {
         host = builder ->
                 builder.gate(ReadinessGate.closed("recovery", "no log")).statusLine("note", () -> "of the host");
         start("mq-1");
-        awaitText("NOT READY " + LOST + " (see 'outrigger-note' below); starting", "cannot read: 1");
+        awaitText("DEGRADED  " + LOST + " (see 'outrigger-note' below); ", "give the node the signing key");
+    }
+
+    @Test
+    void aNodeThatWaitsForARestoreIsUnreadyButLiveAndStarted() throws IOException {
+        start("mq-1");
+        backUp(root);
+        settings = BackupsBuilder::waitForRestore;
+        host = builder -> builder.gate(ReadinessGate.opened("backup-wait-for-restore"));
+        start("mq-1");
+        assertThat(client.get("/ready").body()).contains("gate:outrigger-backup-wait-for-restore");
+        await().untilAsserted(() -> assertThat(client.get("/ready?verbose").body())
+                .contains("restore its backup real (", "dismiss the replacement notice"));
+        assertThat(List.of("/ready", "/readyz", "/health/quick"))
+                .allMatch(probe -> client.get(probe).statusCode() == 503);
+        assertThat(List.of("/livez", "/health", "/startup"))
+                .allMatch(probe -> client.get(probe).statusCode() == 200);
+
+        client.complete(
+                "POST",
+                "/api/v1/restore",
+                "{\"backup_id\":\"real\",\"location\":\"" + root + "\",\"restore_mode\":\"overwrite\"}");
+        await().until(sidecar::isReady);
     }
 
     @Test

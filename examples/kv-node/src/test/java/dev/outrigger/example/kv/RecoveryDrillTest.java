@@ -66,7 +66,7 @@ class RecoveryDrillTest {
                 drill.guide().follow("Dismiss the notice");
                 assertThat(overview(another)).doesNotContain("replaces");
             }
-            assertThat(drill.guide().remaining()).containsExactly(RecoveryDrill.LOST_MEMBER);
+            assertThat(drill.guide().remaining()).containsExactly(RecoveryDrill.LOST_MEMBER, RecoveryDrill.STOPPED_NODE);
         }
     }
 

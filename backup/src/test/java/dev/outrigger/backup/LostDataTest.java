@@ -1,0 +1,291 @@
+package dev.outrigger.backup;
+
+import static dev.outrigger.backup.TestNode.TEST_LOCATION;
+import static dev.outrigger.backup.TestNode.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.PeerAccess;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.cluster.PeerCredentials;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.HealthStatus;
+import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.settings.Settings;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node that may have lost its data is degraded, and unready if it is set to wait for a restore. */
+class LostDataTest {
+
+    private static final UnaryOperator<BackupsBuilder> WAITING =
+            builder -> builder.settings(Settings.of(Map.of("backup-wait-for-restore", "true")));
+
+    @TempDir
+    Path directory;
+
+    private ReplaceableNode host;
+    private TestNode node;
+
+    @BeforeEach
+    void makeABackupWithData() throws IOException {
+        host = new ReplaceableNode(directory);
+        host.policy = BackupPolicy.at(TEST_LOCATION).keepLast(1).backupEvery(Duration.ofDays(1), Duration.ZERO);
+        node = host.node;
+        host.start();
+        host.backUp("real");
+        host.settings = WAITING;
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        host.close();
+    }
+
+    private HealthResult check(String name) throws Exception {
+        return node.sidecar.checks.get(name).check();
+    }
+
+    private boolean isDegraded() throws Exception {
+        return check("backup-replacement").status() != HealthStatus.HEALTHY;
+    }
+
+    private boolean waits() {
+        return !node.sidecar.gates.stream().allMatch(ReadinessGate::isOpen);
+    }
+
+    private String reason() {
+        ReadinessGate gate = node.sidecar.gates.stream()
+                .filter(each -> each.name().equals("backup-wait-for-restore"))
+                .findFirst()
+                .orElseThrow();
+        try (HealthMonitor monitor = HealthMonitor.builder().gate(gate).build()) {
+            return monitor.report().gates().get(0).reason();
+        }
+    }
+
+    private List<String> plannedRuns() {
+        return node.jobs("schedule").stream()
+                .map(job -> job.string("state"))
+                .filter(state -> !state.equals("canceled"))
+                .toList();
+    }
+
+    private void startOnANewDisk() throws Exception {
+        host.loseTheDisk();
+        host.start();
+    }
+
+    private void awaitDegraded() {
+        host.eventually(() -> assertThat(isDegraded()).isTrue());
+    }
+
+    private void awaitReady() {
+        host.eventually(() -> assertThat(waits()).isFalse());
+    }
+
+    @Test
+    void withoutTheSettingTheNodeIsOnlyDegradedAndSaysWhatToDo() throws Exception {
+        host.settings = builder -> builder;
+        startOnANewDisk();
+        awaitDegraded();
+        HealthResult result = check("backup-replacement");
+        assertThat(result.status()).as("which fires the alert CheckFailing").isEqualTo(HealthStatus.UNHEALTHY);
+        assertThat(result.message().orElseThrow()).contains("may have lost its data", "its writer node-1");
+        assertThat(result.action().orElseThrow()).contains("restore its backup real (", "DELETE /api/v1/replacement");
+        assertThat(waits()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreOrADismissalEndsTheWaitAtOnceAndBeginsTheSchedule(boolean restores) throws Exception {
+        startOnANewDisk();
+        assertThat(waits()).as("before any search").isTrue();
+        host.eventually(() -> assertThat(reason()).contains("restore its backup real ("));
+        assertThat(isDegraded()).isTrue();
+        assertThat(plannedRuns()).isEmpty();
+
+        if (restores) {
+            host.restore("real", "");
+        } else {
+            assertThat(node.delete("/replacement")).isEqualTo("204 ");
+        }
+        assertThat(waits()).isFalse();
+        assertThat(isDegraded()).isFalse();
+        assertThat(plannedRuns()).containsExactly("pending");
+        host.restart();
+        assertThat(waits()).isFalse();
+    }
+
+    @Test
+    void theWaitSurvivesRestartsAndBackupsOnRequestAndNeitherMakesNorDeletesABackup() throws Exception {
+        startOnANewDisk();
+        host.backUp("empty-1");
+        host.backUp("empty-2");
+        host.restore("empty-2", "");
+        host.restart();
+        assertThat(waits()).isTrue();
+        awaitDegraded();
+        node.advance(Duration.ofDays(3));
+
+        assertThat(host.kept()).containsExactly("empty-2", "empty-1", "real");
+        assertThat(plannedRuns()).isEmpty();
+        assertThat(waits()).isTrue();
+        assertThat(check("backup-latest").status()).isEqualTo(HealthStatus.HEALTHY);
+        assertThat(check("backup-upkeep").status()).isEqualTo(HealthStatus.HEALTHY);
+        assertThat(node.sidecar.statusLines.get("backup").get()).contains("paused while backup-wait-for-restore");
+    }
+
+    @Test
+    void theRestoreOfSomeTablesDoesNotEndTheWait() throws Exception {
+        startOnANewDisk();
+        awaitDegraded();
+        host.restore("real", ",\"table_names\":[\"users\"]");
+        assertThat(waits()).isTrue();
+        host.restore("real", ",\"table_names\":[\"orders\"]");
+        assertThat(waits()).isFalse();
+    }
+
+    @Test
+    void aRestoreByTheToolNeedsNoWaitEvenIfTheStoreIsDown() throws Exception {
+        host.loseTheDisk();
+        host.restoreWithTool("real");
+        node.store().setHook(StoreHooks.failingAlways());
+        host.start();
+        assertThat(waits()).isFalse();
+        assertThat(isDegraded()).isFalse();
+        assertThat(plannedRuns()).containsExactly("pending");
+    }
+
+    @Test
+    void anOutageKeepsANewNodeWaitingButNotOneThatHasSearchedItsSharedLocation() throws Exception {
+        host.settings = builder -> WAITING.apply(builder).writer("node-2");
+        node.store().setHook(StoreHooks.failingAlways());
+        startOnANewDisk();
+        host.eventually(() -> assertThat(reason())
+                .contains(TEST_LOCATION + " cannot be searched: ")
+                .doesNotContain("canary"));
+        assertThat(waits()).isTrue();
+
+        node.store().setHook(StoreHooks.NONE);
+        awaitReady();
+        assertThat(host.note()).contains("If this node replaces node-1");
+        assertThat(isDegraded()).isFalse();
+        host.eventually(() -> assertThat(plannedRuns()).containsExactly("pending"));
+
+        node.store().setHook(StoreHooks.failingAlways());
+        host.restart();
+        assertThat(waits()).isFalse();
+    }
+
+    @Test
+    void aFirstStartWaitsOnlyForTheSearchAndTheRightLocationBeginsTheWaitAgain() throws Exception {
+        BackupPolicy right = host.policy;
+        host.policy = BackupPolicy.at("s3://bucket/typo");
+        startOnANewDisk();
+        awaitReady();
+        assertThat(isDegraded()).isFalse();
+
+        host.policy = right;
+        host.restart();
+        host.eventually(() -> {
+            assertThat(waits()).isTrue();
+            assertThat(plannedRuns()).isEmpty();
+        });
+        host.restart();
+        assertThat(waits()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void backupsThatCannotBeReadKeepTheNodeWaitingWithOrWithoutAHold(boolean isHeld) throws Exception {
+        host.settings = builder -> WAITING.apply(builder).signingKey(new byte[16]);
+        if (!isHeld) {
+            node.store().setHook(StoreHooks.failing(MemoryStore.Operation.REPLACE, "~hold~000000000001"));
+        }
+        startOnANewDisk();
+        host.eventually(() -> assertThat(reason()).contains(isHeld ? "signing key" : "cannot read"));
+        assertThat(waits()).isTrue();
+    }
+
+    @Test
+    void theSettingAppliesToANoticeThatIsOlderAndItsRemovalEndsTheWait() throws Exception {
+        host.settings = builder -> builder;
+        startOnANewDisk();
+        host.backUp("empty");
+        host.settings = BackupsBuilder::waitForRestore;
+        host.restart();
+        awaitDegraded();
+        assertThat(waits()).isTrue();
+        assertThat(plannedRuns()).isEmpty();
+
+        host.settings = builder -> builder.waitForRestore()
+                .settings(Settings.of(Map.of("backup-wait-for-restore", "false")));
+        host.restart();
+        assertThat(waits()).isFalse();
+        assertThat(plannedRuns()).containsExactly("pending");
+    }
+
+    @Test
+    void aNodeThatHasFoundNothingOrWasUpgradedDoesNotWaitWhenTheSettingIsAdded() throws Exception {
+        host.eventually(() -> assertThat(json(node.get("/replacement")).object("state").strings("clear"))
+                .hasSize(2));
+        node.store().setHook(StoreHooks.failingAlways());
+        host.restart();
+        assertThat(waits()).isFalse();
+
+        host.close();
+        Files.delete(host.state.resolve("replacement.json"));
+        host.start();
+        assertThat(waits()).isFalse();
+        assertThat(isDegraded()).isFalse();
+    }
+
+    @Test
+    void aHostThatStartsTheJobsItselfGetsReadyWithoutThem() throws Exception {
+        host.settings = builder -> WAITING.apply(builder).writer("node-2").startedByHost();
+        startOnANewDisk();
+        awaitReady();
+    }
+
+    /** The sample of format version 1. */
+    @Test
+    void aStoredEndOfTheWaitOpens() throws Exception {
+        host.close();
+        Files.writeString(
+                host.state.resolve("replacement.json"), "{\"format_version\":1,\"since\":\"2026-12-27T08:00:00.250Z\"}");
+        Files.writeString(
+                host.state.resolve("restore-wait.json"),
+                "{\"format_version\":1,\"since\":\"2026-12-27T08:00:00.250Z\"}");
+        host.start();
+        assertThat(waits()).isFalse();
+    }
+
+    @Test
+    void aClusterRefusesTheSetting() {
+        BackupsBuilder member = host.builder().writer("cluster").plans(node.plans);
+        member.cluster(
+                (ShardPlacement) Proxy.newProxyInstance(
+                        getClass().getClassLoader(), new Class<?>[] {ShardPlacement.class}, (self, method, args) -> null),
+                PeerAccess.of(PeerCredentials.none()));
+        assertThatIllegalArgumentException()
+                .isThrownBy(member::open)
+                .withMessageStartingWith("backup-wait-for-restore: true (expected: false in a cluster")
+                .withMessageContaining("Remove the setting");
+    }
+}
