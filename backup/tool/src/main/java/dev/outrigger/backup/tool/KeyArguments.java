@@ -65,7 +65,8 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
                             : signingOf(contents(SIGNING_KEY, signingFiles, invocation)),
                     identityFiles.isEmpty()
                             ? decryptingOf(variables, invocation.directory())
-                            : new Decrypting(parse(contents(IDENTITY, identityFiles, invocation)), IDENTITY, NOT_GIVEN));
+                            : new Decrypting(
+                                    parse(contents(IDENTITY, identityFiles, invocation)), IDENTITY, NOT_GIVEN));
         } catch (IOException | UnusableFileException e) {
             throw new ToolException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }

@@ -89,7 +89,9 @@ final class Objections {
         return content.failed().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Objection(
-                        ExitCode.NEEDS_ID, "partial", name(backup) + " is partial: it lacks " + tables(content.failed())));
+                        ExitCode.NEEDS_ID,
+                        "partial",
+                        name(backup) + " is partial: it lacks " + tables(content.failed())));
     }
 
     /** A node counts from 1 again if the index is lost. Only then do the times matter. */

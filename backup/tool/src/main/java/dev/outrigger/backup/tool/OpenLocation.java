@@ -93,7 +93,8 @@ final class OpenLocation {
     void requireIdentity(Manifest backup) {
         if (!canRead(backup)) {
             String given = hasIdentities()
-                    ? "only the private key of " + String.join(" and ", decrypting.identities().recipients())
+                    ? "only the private key of "
+                            + String.join(" and ", decrypting.identities().recipients())
                     : decrypting.absence();
             throw new ToolException(
                     ExitCode.KEY_MISSING,

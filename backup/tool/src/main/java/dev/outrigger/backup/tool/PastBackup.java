@@ -61,7 +61,8 @@ record PastBackup(
                             manifest.tables().stream().map(ManifestTable::name).toList()),
                     shared.apply(failedTables(manifest)),
                     // A request can name a rule too.
-                    manifest.origin().flatMap(BackupOrigin::rule).isPresent() && manifest.id().value().startsWith(BackupId.SCHEDULED_PREFIX),
+                    manifest.origin().flatMap(BackupOrigin::rule).isPresent()
+                            && manifest.id().value().startsWith(BackupId.SCHEDULED_PREFIX),
                     manifest.recipients(),
                     manifest.series());
         }

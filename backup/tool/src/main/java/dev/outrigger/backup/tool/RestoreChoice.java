@@ -79,7 +79,8 @@ final class RestoreChoice {
                     Candidates.find(at, history, Objections.read(at, history), Optional.of(backup.id()));
             return new ToolException(failure.code(), failure.getMessage() + offer(candidates), failure.getCause());
         } catch (IOException e) {
-            output.note("The other backups cannot be listed: " + ToolException.of(e).getMessage() + ".");
+            output.note(
+                    "The other backups cannot be listed: " + ToolException.of(e).getMessage() + ".");
             return failure;
         }
     }
@@ -134,7 +135,8 @@ final class RestoreChoice {
         if (!request.ifAnyBackup()) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    at.location() + " has no backups. Check LOCATION. If a node may start without data, add --if-any-backup");
+                    at.location()
+                            + " has no backups. Check LOCATION. If a node may start without data, add --if-any-backup");
         }
         output.line(at.location() + " has no backups, so nothing was restored.");
     }

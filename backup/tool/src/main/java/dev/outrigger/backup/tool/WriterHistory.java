@@ -141,7 +141,8 @@ final class WriterHistory {
 
     private Optional<PastBackup> own(Manifest manifest, boolean isIndexed, Optional<BadManifestException> refusal) {
         return manifest.origin()
-                .filter(origin -> manifest.status().isBackup() && origin.writer().equals(writer))
+                .filter(origin ->
+                        manifest.status().isBackup() && origin.writer().equals(writer))
                 .map(BackupOrigin::sequence)
                 .map(sequence ->
                         new PastBackup(manifest.id(), sequence, isIndexed, Optional.of(content(manifest)), refusal));
