@@ -60,7 +60,9 @@ final class DataDirectoryLock implements Closeable {
     private static String describeUnfinished(Path own) {
         String unreadable = "The backup tool has not finished a restore. Run its command restore again";
         try {
-            return UnfinishedRestore.read(own).map(record -> record.describe(own)).orElse(unreadable);
+            return UnfinishedRestore.read(own)
+                    .map(record -> record.describe(own))
+                    .orElse(unreadable);
         } catch (IOException e) {
             return unreadable;
         }

@@ -48,7 +48,9 @@ final class StoppedDataDirectory implements StoppedTables {
             others.add(directory.resolveSibling(DataDirectory.OWN));
         } else {
             others.add(SingleDirectory.ownBeside(directory));
-            FileTree.list(directory).stream().filter(SingleDirectory::isOwnBeside).forEach(others::add);
+            FileTree.list(directory).stream()
+                    .filter(SingleDirectory::isOwnBeside)
+                    .forEach(others::add);
         }
         others.remove(own());
         return others;

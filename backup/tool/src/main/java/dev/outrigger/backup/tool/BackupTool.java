@@ -28,7 +28,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Reads and restores backups without a node. Never writes to their location.",
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "Exit codes:%n",
-        subcommands = {ListCommand.class, ShowCommand.class, VerifyCommand.class, ExtractCommand.class, RestoreCommand.class})
+        subcommands = {
+            ListCommand.class,
+            ShowCommand.class,
+            VerifyCommand.class,
+            ExtractCommand.class,
+            RestoreCommand.class
+        })
 public final class BackupTool {
 
     static final String NAME = "outrigger-backup-tool";
@@ -167,7 +173,8 @@ public final class BackupTool {
                 message + ". See " + failure.getCommandLine().getCommandSpec().qualifiedName() + " --help");
     }
 
-    private void execute(CommandLine line, Invocation invocation, Output output, Consumer<String> steps) throws IOException {
+    private void execute(CommandLine line, Invocation invocation, Output output, Consumer<String> steps)
+            throws IOException {
         if (version) {
             output.line(NAME + " " + OutriggerVersion.get());
         } else if (!help && line.getCommand() instanceof LocationCommand command) {
@@ -179,7 +186,8 @@ public final class BackupTool {
         } else {
             line.getUsageMessage(Ansi.OFF).lines().forEach(output::line);
             if (!help) {
-                throw new ToolException(ExitCode.USAGE, "no command (expected: list, show, verify, extract or restore)");
+                throw new ToolException(
+                        ExitCode.USAGE, "no command (expected: list, show, verify, extract or restore)");
             }
         }
     }

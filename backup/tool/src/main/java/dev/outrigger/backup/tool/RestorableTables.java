@@ -25,7 +25,8 @@ final class RestorableTables {
             throws IOException {
         for (ManifestTable table : backup.completedTables()) {
             if (!Extraction.canBeDirectory(table)) {
-                throw refusal(backup, table.name(), "has the shards " + Wording.names(table.shardIds(), Wording.MAX_NAMES));
+                throw refusal(
+                        backup, table.name(), "has the shards " + Wording.names(table.shardIds(), Wording.MAX_NAMES));
             }
         }
         Map<TableName, TableDescription> descriptions = new ConcurrentHashMap<>();

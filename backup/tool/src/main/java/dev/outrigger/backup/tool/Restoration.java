@@ -78,8 +78,8 @@ final class Restoration {
         List<TableName> missing = staged.missing();
         staged.clear(missing);
         List<BackupPart> shards = BackupPart.of(backup).stream()
-                .filter(part ->
-                        part.shard().isPresent() && missing.contains(part.table().name()))
+                .filter(part -> part.shard().isPresent()
+                        && missing.contains(part.table().name()))
                 .toList();
         requireSpace(shards.stream().mapToLong(part -> part.table().rawBytes()).sum());
         Reading reading = new Reading(at, backup, shards);

@@ -27,7 +27,8 @@ final class RestoreReport {
     /** @param isResumed whether an earlier run has begun the restore */
     void restored(ToolRestore restore, boolean isResumed) throws IOException {
         String backup = new BackupId(restore.backup()).clientId();
-        Optional<Path> aside = Optional.of(Restoration.setAside(tables, restore)).filter(Files::exists);
+        Optional<Path> aside =
+                Optional.of(Restoration.setAside(tables, restore)).filter(Files::exists);
         List<TableName> kept = new ArrayList<>(tables.tables());
         kept.removeAll(restore.tables());
         output.fields(json -> json.field("result", "restored")
@@ -42,8 +43,8 @@ final class RestoreReport {
         for (TableName table : restore.tables()) {
             output.line("  " + TypedPaths.show(tables.directory(table)));
         }
-        aside.ifPresent(directory -> output.line("The replaced data is in " + TypedPaths.show(directory)
-                + ". Delete it when you no longer need it."));
+        aside.ifPresent(directory -> output.line(
+                "The replaced data is in " + TypedPaths.show(directory) + ". Delete it when you no longer need it."));
         if (!kept.isEmpty()) {
             output.note("The backup lacks these tables, so they stay as they were: "
                     + Wording.names(kept, Wording.MAX_NAMES) + ".");

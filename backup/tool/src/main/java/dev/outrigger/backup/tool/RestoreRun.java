@@ -101,7 +101,10 @@ final class RestoreRun {
         Optional<String> id = options.request().id().map(String::strip);
         return unfinished.restore().location().equals(source.location().toString())
                 && id.map(typed -> names.contains(typed.substring(typed.lastIndexOf('/') + 1)))
-                        .orElseGet(() -> options.request().writerName().map(WriterName::value).equals(unfinished.writer()));
+                        .orElseGet(() -> options.request()
+                                .writerName()
+                                .map(WriterName::value)
+                                .equals(unfinished.writer()));
     }
 
     /** Without --replace, only an id can take the place of a restore, and only while the directory has nothing to lose. */

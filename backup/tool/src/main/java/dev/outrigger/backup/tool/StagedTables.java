@@ -75,7 +75,8 @@ final class StagedTables {
             long entries = 0;
             long bytes = 0;
             for (Iterator<Path> paths = all.iterator(); paths.hasNext(); entries++) {
-                BasicFileAttributes file = Files.readAttributes(paths.next(), BasicFileAttributes.class, NOFOLLOW_LINKS);
+                BasicFileAttributes file =
+                        Files.readAttributes(paths.next(), BasicFileAttributes.class, NOFOLLOW_LINKS);
                 bytes += file.isRegularFile() ? file.size() : 0;
             }
             return entries + " entries, " + bytes + " bytes";

@@ -78,15 +78,20 @@ final class StoppedNode implements AutoCloseable {
     }
 
     private void reserve() throws IOException {
-        if (location instanceof FileLocation file) {
-            try {
-                tables.reserveBackups(file.directory());
-            } catch (IllegalArgumentException e) {
-                throw refusal("contains the location, to which the tool never writes (expected: backups elsewhere)");
-            }
+        // A location elsewhere is not touched yet, since its volume may hang.
+        if (location instanceof FileLocation file && file.directory().startsWith(directory)) {
+            reserve(file);
         }
         if (!isOneTable) {
             NodeFiles.reserve(directory, tables);
+        }
+    }
+
+    private void reserve(FileLocation backups) throws IOException {
+        try {
+            tables.reserveBackups(backups.directory());
+        } catch (IllegalArgumentException e) {
+            throw refusal("contains the location, to which the tool never writes (expected: backups elsewhere)");
         }
     }
 
@@ -125,10 +130,11 @@ final class StoppedNode implements AutoCloseable {
         if (Files.exists(directory)) {
             Extraction.requireOutside(directory, directory, location);
         }
-        if (location instanceof FileLocation file
-                && Files.exists(file.directory())
-                && file.directory().toRealPath().startsWith(tables.own())) {
-            throw refusal("has the location among the files of the library (expected: backups elsewhere)");
+        if (location instanceof FileLocation file && Files.exists(file.directory())) {
+            if (file.directory().toRealPath().startsWith(tables.own())) {
+                throw refusal("has the location among the files of the library (expected: backups elsewhere)");
+            }
+            reserve(file);
         }
         requireLayout(restored);
         requireUserOfNode();

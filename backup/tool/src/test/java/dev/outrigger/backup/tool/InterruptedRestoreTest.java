@@ -51,7 +51,8 @@ class InterruptedRestoreTest extends RestoreTestBase {
                     .isThrownBy(() -> openNode(isOneTable))
                     .withMessageContainingAll("has not finished the restore of backup b1", "same restore command");
 
-            JsonObject json = restore(options + " --if-empty --json").succeeded().json();
+            JsonObject json =
+                    restore(options + " --if-empty --json").succeeded().json();
             openNode(isOneTable).close();
 
             assertThat(json.optionalBoolean("resumed")).contains(true);
@@ -59,7 +60,8 @@ class InterruptedRestoreTest extends RestoreTestBase {
                 assertThat(data(directories.get(i) + "/a.txt")).hasContent("b1");
                 assertThat(data(directories.get(i) + "/sub/b.txt")).hasContent(tables[i]);
                 if (replaces) {
-                    assertThat(Path.of(json.string("set_aside"), tables[i], "a.txt")).hasContent("old");
+                    assertThat(Path.of(json.string("set_aside"), tables[i], "a.txt"))
+                            .hasContent("old");
                 }
             }
             assertThat(data(own + "/tool-staging")).doesNotExist();
@@ -195,7 +197,8 @@ class InterruptedRestoreTest extends RestoreTestBase {
         write(".outrigger/tool-staging/r1.orders/shard-0/.outrigger-restore", marker);
         write(".outrigger/tool-staging/r1.orders/verified", "2 entries, " + marker.length() + " bytes");
 
-        run("restore s3://bucket/node b1 --s3-endpoint http://127.0.0.1:1 --to " + DATA).succeeded();
+        run("restore s3://bucket/node b1 --s3-endpoint http://127.0.0.1:1 --to " + DATA)
+                .succeeded();
 
         assertThat(data("orders/.outrigger-restore")).hasContent(marker);
     }

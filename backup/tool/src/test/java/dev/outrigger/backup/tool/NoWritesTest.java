@@ -30,7 +30,12 @@ class NoWritesTest extends ToolTestBase {
         Files.setLastModifiedTime(backups.directory, FileTime.fromMillis(0));
 
         for (String line : List.of(
-                "list backups", "show backups b1 --files", "verify backups b1", "extract backups b1 --to out", "restore backups plain --to data", "restore backups plain --to data --replace")) {
+                "list backups",
+                "show backups b1 --files",
+                "verify backups b1",
+                "extract backups b1 --to out",
+                "restore backups plain --to data",
+                "restore backups plain --to data --replace")) {
             run(line).succeeded();
         }
         run("verify backups bad").failed(ExitCode.DAMAGED, "is damaged");

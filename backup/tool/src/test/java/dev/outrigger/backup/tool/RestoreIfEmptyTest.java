@@ -19,7 +19,8 @@ class RestoreIfEmptyTest extends RestoreTestBase {
 
         Run run = run("restore nowhere --writer node-1 --if-empty --signing-key-file missing --to " + DATA);
 
-        assertThat(run.succeeded().out()).isEqualTo("Nothing was restored, because the directory has tables: orders.\n");
+        assertThat(run.succeeded().out())
+                .isEqualTo("Nothing was restored, because the directory has tables: orders.\n");
         assertThat(tree("node")).containsExactly("data/orders/a.txt");
     }
 

@@ -43,7 +43,8 @@ class RestoreTest extends RestoreTestBase {
         assertThat(marker.backupTime()).isEqualTo(backup.timestamp());
         try (DirectoryTables node = openNode(false)) {
             assertThat(node.tables()).hasSize(2).isEqualTo(marker.tables());
-            assertThat(node.isInPlace(marker.restore(), new TableName("my users"))).isTrue();
+            assertThat(node.isInPlace(marker.restore(), new TableName("my users")))
+                    .isTrue();
         }
     }
 
@@ -54,7 +55,8 @@ class RestoreTest extends RestoreTestBase {
         Files.createDirectories(data(".."));
         Files.createSymbolicLink(data(""), real);
 
-        JsonObject json = restore("--writer node-1 --one-table --json").succeeded().json();
+        JsonObject json =
+                restore("--writer node-1 --one-table --json").succeeded().json();
 
         assertThat(json.string("result")).isEqualTo("restored");
         assertThat(json.optionalString("set_aside")).isEmpty();
@@ -177,6 +179,8 @@ class RestoreTest extends RestoreTestBase {
 
         run(command + "clash --replace").failed(ExitCode.USAGE, "it holds backups");
         run(command + "one --one-table --replace").failed(ExitCode.USAGE, "contains the location");
+        Files.createSymbolicLink(home.resolve("link"), backups.directory);
+        run("restore link one --to node/data --one-table --replace").failed(ExitCode.USAGE, "--to: ");
         run(command + "b1 --if-empty").succeeded();
 
         assertThat(data("orders/a.txt")).hasContent("b1");

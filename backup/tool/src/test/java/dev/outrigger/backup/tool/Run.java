@@ -36,17 +36,24 @@ record Run(int code, String out, String err) {
     }
 
     private static Run run(
-            Path directory, Map<String, String> variables, boolean terminal, String input, Consumer<String> steps, String[] arguments) {
+            Path directory,
+            Map<String, String> variables,
+            boolean terminal,
+            String input,
+            Consumer<String> steps,
+            String[] arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = BackupTool.run(new Invocation(
-                List.of(arguments),
-                variables,
-                directory,
-                new ByteArrayInputStream(input.getBytes(UTF_8)),
-                out,
-                new PrintStream(err, true, UTF_8),
-                terminal), steps);
+        int code = BackupTool.run(
+                new Invocation(
+                        List.of(arguments),
+                        variables,
+                        directory,
+                        new ByteArrayInputStream(input.getBytes(UTF_8)),
+                        out,
+                        new PrintStream(err, true, UTF_8),
+                        terminal),
+                steps);
         return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
     }
 
