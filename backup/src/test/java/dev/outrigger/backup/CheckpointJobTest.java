@@ -41,7 +41,9 @@ class CheckpointJobTest {
             throw new OutOfMemoryError("secret");
         });
 
-        assertThat(post("/backup", "")).contains("partial", "The checkpoint action has failed").doesNotContain("secret");
+        assertThat(post("/backup", ""))
+                .contains("partial", "The checkpoint action has failed")
+                .doesNotContain("secret");
         assertThat(closings).hasValue(0);
         awaitState(post("/restore", ",\"restore_mode\":\"overwrite\",\"table_names\":[\"users\"]"), "completed");
         assertThat(directory.resolve("data/users/rows")).hasContent("copied");
@@ -60,7 +62,8 @@ class CheckpointJobTest {
         startHangingBackup();
 
         backups.close();
-        assertThat(Thread.getAllStackTraces().keySet()).noneMatch(thread -> thread.getName().startsWith("outrigger-task"));
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().startsWith("outrigger-task"));
     }
 
     private String startHangingBackup() throws Exception {
@@ -68,8 +71,8 @@ class CheckpointJobTest {
             entered.countDown();
             released.await();
         });
-        String accepted = post("/backup?wait=1ms", "");
-        entered.await();
+        String accepted = post("/backup?wait=0", "");
+        await().until(() -> entered.getCount() == 0);
         return accepted;
     }
 
@@ -92,7 +95,10 @@ class CheckpointJobTest {
     }
 
     private String post(String path, String more) {
-        return send(Method.POST, path, "{\"backup_id\":\"b1\",\"location\":\"file://" + directory + "/backups\"" + more + "}");
+        return send(
+                Method.POST,
+                path,
+                "{\"backup_id\":\"b1\",\"location\":\"file://" + directory + "/backups\"" + more + "}");
     }
 
     private String send(Method method, String path, String body) {

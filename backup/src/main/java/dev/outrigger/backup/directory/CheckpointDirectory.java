@@ -110,7 +110,8 @@ final class CheckpointDirectory {
             OpenFiles open = OpenFiles.readDescriptors(process, real);
             // To cut a file that is mapped would crash the process.
             boolean mayCut = !OpenFiles.isAnyMapped(process, real);
-            DirectorySnapshot.forEachFile(root, (file, found) -> remaining.addAndGet(shrink(file, found, open, mayCut)));
+            DirectorySnapshot.forEachFile(
+                    root, (file, found) -> remaining.addAndGet(shrink(file, found, open, mayCut)));
         } catch (IOException e) {
             LOG.debug("The abandoned checkpoint in {} cannot be read", root, e);
         }

@@ -118,8 +118,9 @@ final class CheckpointFiles {
     }
 
     private static TableException nothing(String written) {
-        return new TableException("The checkpoint action has written " + written
-                + ". It must create the directory that it gets, and write the files of the table into it before it returns");
+        return new TableException(
+                "The checkpoint action has written " + written
+                        + ". It must create the directory that it gets, and write the files of the table into it before it returns");
     }
 
     /** @param unix empty if the file system has no modes */

@@ -80,7 +80,8 @@ final class CheckpointRun {
         long begin = settings.nanoTime.getAsLong();
         Thread worker;
         try {
-            worker = start(new Thread(() -> work(directory, () -> write(directory, live, files)), "outrigger-checkpoint"));
+            worker = start(new Thread(
+                    () -> work(directory, () -> write(directory, live, files)), "outrigger-checkpoint"));
         } catch (OutOfMemoryError e) { // The system has no thread left.
             directory.delete();
             throw e;
@@ -177,7 +178,8 @@ final class CheckpointRun {
         }
     }
 
-    private void watch(Thread worker, CheckpointDirectory directory, long begin, long pollMillis) throws InterruptedException, TableException {
+    private void watch(Thread worker, CheckpointDirectory directory, long begin, long pollMillis)
+            throws InterruptedException, TableException {
         long timeout = settings.checkpointTimeout.toNanos();
         long progressed = begin;
         long measured = begin;
@@ -207,12 +209,11 @@ final class CheckpointRun {
     }
 
     private TableException timedOut(Step current) {
-        String what =
-                switch (current) {
-                    case ACTION -> "The checkpoint action has neither returned nor added to its copy";
-                    case FILES -> "The files of the checkpoint could not be read";
-                    case FINGERPRINT -> "The fingerprint of the checkpoint has not returned";
-                };
+        String what = switch (current) {
+            case ACTION -> "The checkpoint action has neither returned nor added to its copy";
+            case FILES -> "The files of the checkpoint could not be read";
+            case FINGERPRINT -> "The fingerprint of the checkpoint has not returned";
+        };
         return new TableException(what + " within " + settings.checkpointTimeout.toSeconds()
                 + " s. If it hangs, restart the node. If it needs more time, raise checkpointTimeout");
     }

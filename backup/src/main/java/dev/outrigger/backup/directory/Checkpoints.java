@@ -68,7 +68,8 @@ final class Checkpoints {
             throws InterruptedException, TableException {
         TableName name = table.name;
         // The action of a canceled backup may be about to return.
-        await(() -> !restoring.contains(name) && runOf(name).filter(run -> !run.hangs()).isEmpty());
+        await(() -> !restoring.contains(name)
+                && runOf(name).filter(run -> !run.hangs()).isEmpty());
         if (runOf(name).isPresent()) {
             throw new TableException("The checkpoint of an earlier backup has not returned, so no other one is begun."
                     + " If it hangs, restart the node");

@@ -175,7 +175,8 @@ final class SnapshotGroup implements Closeable {
         if (!visitor.excludedNames.isEmpty()) {
             warnings.add("excluded from table " + table.name + ": " + visitor.excludedNames);
         }
-        TableDescription description = visitor.collected.modes.describe(table.name, visitor.emptyDirectories, warnings::add);
+        TableDescription description =
+                visitor.collected.modes.describe(table.name, visitor.emptyDirectories, warnings::add);
         return new DirectorySnapshot(
                 table,
                 links.directory,

@@ -92,7 +92,8 @@ final class SnapshotInputStream extends BlockInputStream {
         table.guard.closeLater(in, table, file);
         boolean hasOtherEnds = expectedEnds.isPresent() && expectedEnds.getAsLong() != ends.getValue();
         // Not every file system changes the time of a file that is written through a mapping.
-        if (position == file.bytes() && (hasOtherEnds || isChanged(file, link) || (!file.grows() && table.isMapped(file)))) {
+        if (position == file.bytes()
+                && (hasOtherEnds || isChanged(file, link) || (!file.grows() && table.isMapped(file)))) {
             throw stale();
         }
     }

@@ -81,7 +81,8 @@ class CheckpointLinksTest {
     void aLockStaysThatWasTakenOutsideTheTable() throws Exception {
         Path log = engine.host.root.resolveSibling("log");
         TestFiles.write(log, "entries");
-        DirectoryTables tables = engine.open((table, copy) -> Files.createLink(Files.createDirectory(copy).resolve("log"), log));
+        DirectoryTables tables = engine.open(
+                (table, copy) -> Files.createLink(Files.createDirectory(copy).resolve("log"), log));
         try (FileChannel channel = FileChannel.open(log, WRITE)) {
             channel.lock();
 
@@ -132,7 +133,8 @@ class CheckpointLinksTest {
                 log.write('!');
                 return Files.readString(copy.resolve("rows"));
             });
-            try (TableSnapshot snapshot = engine.open(engine::link).snapshot(ORDERS).orElseThrow()) {
+            try (TableSnapshot snapshot =
+                    engine.open(engine::link).snapshot(ORDERS).orElseThrow()) {
                 assertThat(snapshot.shards().get(0).description().fingerprint()).contains("live");
                 assertThat(TestHost.read(snapshot)).containsExactly(entry("rows", "live"));
             }
@@ -141,7 +143,8 @@ class CheckpointLinksTest {
 
     @Test
     void aFileThatGrowsUnseenDuringTheFingerprintNeedsASecondCheckpoint() throws Exception {
-        engine.settings.fingerprint(copy -> Files.writeString(engine.live.resolve("rows"), "!", APPEND).toString());
+        engine.settings.fingerprint(copy ->
+                Files.writeString(engine.live.resolve("rows"), "!", APPEND).toString());
         DirectoryTables tables = engine.open(engine::link);
 
         assertThatThrownBy(() -> backUp(tables)).isInstanceOf(StaleSnapshotException.class);

@@ -111,7 +111,8 @@ class CheckpointTest {
                 case "empty" -> TestFiles.write(copy.resolve("rows"), "");
                 case "file" -> TestFiles.write(copy, "rows");
                 case "link" -> Files.createSymbolicLink(copy, engine.live);
-                case "inner link" -> Files.createSymbolicLink(Files.createDirectory(copy).resolve("a"), engine.live);
+                case "inner link" ->
+                    Files.createSymbolicLink(Files.createDirectory(copy).resolve("a"), engine.live);
                 case "exception" -> throw new IOException("secret");
                 case "interrupt" -> throw new InterruptedException("secret");
                 case "error" -> throw new OutOfMemoryError("secret");
@@ -138,12 +139,14 @@ class CheckpointTest {
 
     @Test
     void theFingerprintSeesTheCopyWithoutExcludedFilesAndMayChangeIt() throws Exception {
-        engine.settings.excluded(name -> name.equals("LOG") || name.equals("cache")).fingerprint(copy -> {
-            String seen = TestFiles.contents(copy).toString();
-            TestFiles.write(copy.resolve("rows"), "recovered");
-            TestFiles.write(copy.resolve("LOG"), "opened");
-            return seen;
-        });
+        engine.settings
+                .excluded(name -> name.equals("LOG") || name.equals("cache"))
+                .fingerprint(copy -> {
+                    String seen = TestFiles.contents(copy).toString();
+                    TestFiles.write(copy.resolve("rows"), "recovered");
+                    TestFiles.write(copy.resolve("LOG"), "opened");
+                    return seen;
+                });
         DirectoryTables tables = engine.open((table, copy) -> {
             for (String name : List.of("rows", "LOG", "cache/1")) {
                 TestFiles.write(copy.resolve(name), "copied");
@@ -153,7 +156,10 @@ class CheckpointTest {
         try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
             assertThat(snapshot.shards().get(0).description().fingerprint()).contains("{rows=copied}");
             assertThat(TestHost.read(snapshot)).containsExactly(entry("rows", "recovered"));
-            assertThat(TableLayout.of(tables).warnings(snapshot)).singleElement().asString().contains("'LOG'", "'cache'");
+            assertThat(TableLayout.of(tables).warnings(snapshot))
+                    .singleElement()
+                    .asString()
+                    .contains("'LOG'", "'cache'");
         }
     }
 
@@ -161,7 +167,8 @@ class CheckpointTest {
     void aFingerprintThatThrowsFailsTheTable() throws Exception {
         engine.settings.fingerprint(copy -> Files.readString(copy.resolve("missing")));
 
-        assertThatThrownBy(() -> backUp(engine.open(engine::link))).hasMessageStartingWith("The fingerprint has failed");
+        assertThatThrownBy(() -> backUp(engine.open(engine::link)))
+                .hasMessageStartingWith("The fingerprint has failed");
         assertThat(engine.host.leftovers()).isEmpty();
     }
 
@@ -225,7 +232,8 @@ class CheckpointTest {
 
     private static void setModes(Path parent, Map<String, String> modes) throws IOException {
         for (Map.Entry<String, String> mode : modes.entrySet()) {
-            Files.setPosixFilePermissions(parent.resolve(mode.getKey()), PosixFilePermissions.fromString(mode.getValue()));
+            Files.setPosixFilePermissions(
+                    parent.resolve(mode.getKey()), PosixFilePermissions.fromString(mode.getValue()));
         }
     }
 

@@ -66,7 +66,7 @@ class HangingCheckpointTest {
         engine.host.write("users/rows", "live");
         DirectoryTables tables = engine.open(this::hangInOrders);
         FutureTask<?> backup = inBackground(() -> backUp(tables));
-        entered.await();
+        awaitEntered();
 
         assertThat(tables.tables()).containsExactly(ORDERS, USERS);
         tables.snapshot(USERS).orElseThrow().close();
@@ -80,7 +80,7 @@ class HangingCheckpointTest {
     void theBackupGivesUpAndLaterOnesAddNeitherThreadsNorCopies() throws Exception {
         DirectoryTables tables = engine.open(this::hangInOrders);
         FutureTask<?> backup = inBackground(() -> backUp(tables));
-        entered.await();
+        awaitEntered();
 
         assertThatThrownBy(() -> passTimeUntilDone(backup)).hasMessageContaining("nor added to its copy within 600 s");
         assertThat(bytesOfCopies()).isZero();
@@ -124,7 +124,7 @@ class HangingCheckpointTest {
         });
         DirectoryTables tables = engine.open(engine::link);
         FutureTask<?> backup = inBackground(() -> backUp(tables));
-        entered.await();
+        awaitEntered();
 
         tables.commit(TestHost.stage(tables, "r1", ORDERS, true, Map.of("rows", "restored")));
         assertThatThrownBy(() -> passTimeUntilDone(backup))
@@ -138,7 +138,7 @@ class HangingCheckpointTest {
             engine.link(table, copy);
         });
         FutureTask<?> backup = inBackground(() -> backUp(tables));
-        entered.await();
+        awaitEntered();
         FutureTask<?> restore = restore(tables);
         await().until(() -> isWaitingIn("suspend"));
 
@@ -152,7 +152,7 @@ class HangingCheckpointTest {
     void aRestoreDoesNotWaitForEverAndThenChangesNothing() throws Exception {
         DirectoryTables tables = engine.open(this::hangInOrders);
         FutureTask<?> backup = inBackground(() -> backUp(tables));
-        entered.await();
+        awaitEntered();
 
         assertThatThrownBy(() -> passTimeUntilDone(restore(tables))).hasMessageContaining("still reading table orders");
         assertThat(engine.host.closings).isZero();
@@ -168,7 +168,7 @@ class HangingCheckpointTest {
                 .checkpoint(engine::link)
                 .open()) {
             FutureTask<?> restore = restore(tables);
-            entered.await();
+            awaitEntered();
             FutureTask<?> backup = inBackground(() -> backUp(tables));
 
             released.countDown();
@@ -181,7 +181,7 @@ class HangingCheckpointTest {
     void closingTheTablesEndsTheBackup() throws Exception {
         DirectoryTables tables = engine.open(this::hangInOrders);
         FutureTask<?> backup = inBackground(() -> backUp(tables));
-        entered.await();
+        awaitEntered();
         FutureTask<?> closing = inBackground(() -> {
             tables.close();
             return true;
@@ -238,7 +238,8 @@ class HangingCheckpointTest {
 
     /** Writes twice the volume. Pauses below the reserve, so that the speed of the machine decides nothing. */
     private static boolean writeSlowly(Path copy, Path volume) throws IOException {
-        try (OutputStream out = Files.newOutputStream(Files.createDirectory(copy).resolve("dump"))) {
+        try (OutputStream out =
+                Files.newOutputStream(Files.createDirectory(copy).resolve("dump"))) {
             for (int block = 0; block < 256; block++) {
                 out.write(new byte[64 << 10]);
                 if (volume.toFile().getUsableSpace() < 512 << 10) {
@@ -253,7 +254,8 @@ class HangingCheckpointTest {
     void aCopyThatIsKnownNotToFitIsNotBegun() throws Exception {
         engine.host.write("orders/rows", "x".repeat(60_000));
         DirectoryTables tables = engine.open((table, copy) -> {
-            Path rows = Files.copy(engine.live.resolve("rows"), Files.createDirectory(copy).resolve("rows"));
+            Path rows = Files.copy(
+                    engine.live.resolve("rows"), Files.createDirectory(copy).resolve("rows"));
             engine.freeBytes.addAndGet(-Files.size(rows));
         });
         backUp(tables);
@@ -273,7 +275,9 @@ class HangingCheckpointTest {
         engine.freeBytes.set(50_000);
         DirectoryTables tables = engine.open(
                 clones
-                        ? (table, copy) -> Files.copy(engine.live.resolve("rows"), Files.createDirectory(copy).resolve("rows"))
+                        ? (table, copy) -> Files.copy(
+                                engine.live.resolve("rows"),
+                                Files.createDirectory(copy).resolve("rows"))
                         : engine::link);
 
         assertThat(backUp(tables)).hasSize(1);
@@ -286,6 +290,10 @@ class HangingCheckpointTest {
             hang();
             TestFiles.write(copy.resolve("late"), "copied");
         }
+    }
+
+    private void awaitEntered() {
+        await().pollInterval(Duration.ofMillis(10)).until(() -> entered.getCount() == 0);
     }
 
     private void hang() {
@@ -321,7 +329,9 @@ class HangingCheckpointTest {
 
     private long bytesOfCopies() throws IOException {
         try (Stream<Path> files = Files.walk(engine.host.root.resolve(".outrigger/temporary"))) {
-            return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+            return files.filter(Files::isRegularFile)
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
         }
     }
 
