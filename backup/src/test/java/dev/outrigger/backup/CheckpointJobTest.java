@@ -58,12 +58,18 @@ class CheckpointJobTest {
     }
 
     @Test
-    void aNodeThatClosesDoesNotWaitForTheAction() throws Exception {
+    void aNodeThatClosesTakesTheCopyAwayAndGivesTheActionTimeToReturn() throws Exception {
         startHangingBackup();
+        Thread closing = new Thread(backups::close);
+        closing.start();
 
-        backups.close();
-        assertThat(Thread.getAllStackTraces().keySet())
-                .noneMatch(thread -> thread.getName().startsWith("outrigger-task"));
+        await().ignoreExceptions()
+                .until(() -> TestFiles.contents(directory.resolve("data/.outrigger/temporary")).values().stream()
+                        .noneMatch("copied"::equals));
+        assertThat(closing.isAlive()).isTrue();
+        released.countDown();
+        closing.join();
+        assertThat(directory.resolve("data/.outrigger/temporary")).isEmptyDirectory();
     }
 
     private String startHangingBackup() throws Exception {

@@ -3,10 +3,13 @@ package dev.outrigger.backup.directory;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.CurrentJob;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -25,6 +28,9 @@ final class CheckpointRun {
     static final long POLL_MILLIS = 10;
 
     private static final Log LOG = Log.of("outrigger.backup");
+
+    /** Shorter than the time for which a node that closes waits for its jobs. */
+    private static final Duration CLOSING_WAIT = Duration.ofSeconds(8);
 
     /** For the cleaner of an action that writes nothing, which may hang for weeks. */
     private static final long IDLE_POLL_MILLIS = 100;
@@ -90,9 +96,7 @@ final class CheckpointRun {
             watch(worker, directory, begin, copier.reserveBytes() < BYTES_PER_POLL ? 1 : POLL_MILLIS);
         } catch (Exception | Error e) {
             if (outcome.compareAndSet(null, failure(e))) {
-                directory.abandon();
-                directory.shrink(); // At once, since the next table needs the space.
-                start(new Thread(() -> clean(worker, directory), "outrigger-checkpoint-cleaner"));
+                abandon(worker, directory, e);
                 throw e;
             }
             if (e instanceof InterruptedException) { // The worker was faster, and the caller must close its snapshot.
@@ -100,6 +104,18 @@ final class CheckpointRun {
             }
         }
         return requireNonNull(outcome.get()).get();
+    }
+
+    private void abandon(Thread worker, CheckpointDirectory directory, Throwable cause) {
+        directory.abandon();
+        directory.shrink(); // At once, since the next table needs the space.
+        if (!isStopped) {
+            start(new Thread(() -> clean(worker, directory), "outrigger-checkpoint-cleaner"));
+        }
+        // The host closes its engine next, which native code may not survive during the action.
+        if (cause instanceof JobStoppedException stopped && stopped.reason() == JobStoppedException.Reason.CLOSING) {
+            Interrupts.join(List.of(worker), CLOSING_WAIT);
+        }
     }
 
     private Thread start(Thread thread) {

@@ -130,7 +130,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      *
      * <p>Called on a thread of its own, without the write lock. It is never called twice at once for a table, nor while
      * a restore replaces that table. It is never interrupted, since that would close the file channels of the engine.
-     * If the backup gives up, the directory is taken away, and the action is left to end.
+     * If the backup gives up, the directory is taken away, and the action is left to end. A node that closes
+     * waits up to 8 seconds for that, so an action that takes longer may still run when the host closes its engine.
      */
     @FunctionalInterface
     public interface Checkpoint {
