@@ -1,7 +1,6 @@
 package dev.outrigger.backup;
 
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
-import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -243,8 +242,7 @@ class LostDataTest {
 
     @Test
     void aNodeThatHasFoundNothingOrWasUpgradedDoesNotWaitWhenTheSettingIsAdded() throws Exception {
-        host.eventually(() -> assertThat(json(node.get("/replacement")).object("state").strings("clear"))
-                .hasSize(2));
+        host.eventually(() -> assertThat(node.get("/replacement")).contains("\"clear\":[\"s3://bucket\",\"" + TEST_LOCATION));
         node.store().setHook(StoreHooks.failingAlways());
         host.restart();
         assertThat(waits()).isFalse();
