@@ -56,6 +56,24 @@ class CheckpointRecipesTest {
 
     @ParameterizedTest
     @MethodSource("engines")
+    void aRestoreClosesTheEngineOnceAndBackupsGoOnAfterIt(Engine engine) throws Exception {
+        BusyStore store = new BusyStore(engine, directory.resolve("data"));
+        try (EngineNode node = EngineNode.start(engine.recipe(store), directory)) {
+            store.start(1);
+            try {
+                node.backUp(0);
+                node.restore(0, BusyStore.LIVE, BusyStore.LIVE);
+                store.awaitWrite();
+                node.backUp(1);
+                assertThat(store.closeCalls).hasValue(1);
+            } finally {
+                store.stop();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("engines")
     void aMissingDatabaseFailsItsBackupAndIsNotCreated(Engine engine) throws Exception {
         BusyStore store = new BusyStore(engine, directory.resolve("data"));
         Path other = Files.createDirectories(store.directory(LIVE)).resolve("other");
@@ -69,7 +87,7 @@ class CheckpointRecipesTest {
     }
 
     @Test
-    void aSqliteCopyThatEndsWithAnErrorCodeFailsItsBackup() throws Exception {
+    void aSqliteCopyThatFailsWithoutAnErrorCodeFailsItsBackup() throws Exception {
         BusyStore store = new BusyStore(new SqliteEngine("WAL"), directory.resolve("data"));
         Files.writeString(Files.createDirectories(store.directory(LIVE)).resolve("app.db"), "damaged ".repeat(1_000));
 

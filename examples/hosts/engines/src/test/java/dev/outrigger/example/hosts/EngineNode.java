@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,13 +57,14 @@ final class EngineNode implements AutoCloseable {
         assertThat(tryBackUp(backup)).contains(COMPLETED);
     }
 
+    /** Returns the answer, also if the backup has failed. */
     String tryBackUp(int backup) throws Exception {
-        return post("/backup", backup, "");
+        return client.send(post("/backup", backup, ""), BodyHandlers.ofString()).body();
     }
 
     /** Returns the share of its bytes that the backup has added to the location, from 0 to 1. */
     double backUpIncrementally(int backup) throws Exception {
-        String answer = post("/backup", backup, ",\"rule\":\"default\"");
+        String answer = send(post("/backup", backup, ",\"rule\":\"default\""));
         assertThat(answer).contains(COMPLETED);
         return number(answer, "added_bytes") / number(answer, "size_bytes");
     }
@@ -77,24 +79,24 @@ final class EngineNode implements AutoCloseable {
 
     /** Returns the job when it has ended. */
     String tryRestore(int backup, String table, String target) throws Exception {
-        String answer = post(
+        String answer = send(post(
                 "/restore",
                 backup,
-                ",\"restore_mode\":\"overwrite\",\"rename\":{\"" + table + "\":\"" + target + "\"}");
+                ",\"restore_mode\":\"overwrite\",\"rename\":{\"" + table + "\":\"" + target + "\"}"));
         String job = "/api/v1/jobs/" + answer.replaceAll("(?s).*\"job_id\":\"([^\"]+)\".*", "$1");
         return await().pollInterval(POLL)
                 .until(() -> get(job), text -> text.matches("(?s).*\"state\":\"(completed|failed)\".*"));
     }
 
     String get(String path) throws Exception {
-        return send(request(path));
+        return send(request(path).build());
     }
 
-    private String post(String path, int backup, String more) throws Exception {
+    private HttpRequest post(String path, int backup, String more) {
         String body = "{\"backup_id\":\"b" + backup + "\",\"location\":\"" + location + "\"" + more + "}";
-        return send(request("/api/v1" + path)
+        return request("/api/v1" + path)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body)));
+                .POST(HttpRequest.BodyPublishers.ofString(body)).build();
     }
 
     private HttpRequest.Builder request(String path) {
@@ -102,8 +104,8 @@ final class EngineNode implements AutoCloseable {
                 URI.create("http://127.0.0.1:" + sidecar.address().getPort() + path));
     }
 
-    private String send(HttpRequest.Builder request) throws Exception {
-        HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    private String send(HttpRequest request) throws Exception {
+        HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 202);
         return response.body();
     }

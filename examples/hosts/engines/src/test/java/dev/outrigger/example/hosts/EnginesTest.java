@@ -141,7 +141,7 @@ class EnginesTest {
         try (EngineNode node = EngineNode.start(tables, directory)) {
             hsqldb(data, "CREATE TABLE notes (id INT)");
             hsqldb(data, "INSERT INTO notes VALUES 1");
-            assertThat(node.tryBackUp(0)).contains("'app.log' open for writing");
+            assertThat(node.tryBackUp(0)).contains("\"status\":\"completed\"", "'app.log' open for writing");
             await().untilAsserted(() ->
                     assertThat(node.get("/api/v1/status")).contains("a restore would fail", "shut the engine down"));
 

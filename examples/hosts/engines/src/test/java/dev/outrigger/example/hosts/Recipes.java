@@ -8,12 +8,13 @@ import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDB;
 import org.sqlite.SQLiteConnection;
-import org.sqlite.SQLiteErrorCode;
+import org.sqlite.core.DB;
 
 /** The recipes of the manual. */
 final class Recipes {
@@ -32,13 +33,14 @@ final class Recipes {
         return tables.checkpoint((table, directory) -> {
             Path live = files.apply(table);
             Path copy = Files.createDirectory(directory).resolve(live.getFileName());
-            try (Connection reader = DriverManager.getConnection("jdbc:sqlite:" + live.toUri() + "?mode=ro")) {
-                var database = reader.unwrap(SQLiteConnection.class).getDatabase();
-                // Retries a busy database 10 times, 100 ms apart, and copies all pages in one step (-1).
-                int code = database.backup("main", copy.toString(), null, 100, 10, -1);
-                if (code != 0) {
-                    throw new SQLException("Cannot copy " + live + ": " + SQLiteErrorCode.getErrorCode(code));
-                }
+            AtomicBoolean complete = new AtomicBoolean(); // The result of restore() is 0 even after most failures.
+            try (Connection target = DriverManager.getConnection("jdbc:sqlite:" + copy.toUri() + "?synchronous=OFF")) {
+                DB database = target.unwrap(SQLiteConnection.class).getDatabase();
+                // Reads the live file into the copy in one step (-1). If it is busy, tries again every 10 ms for 30 s.
+                database.restore("main", live.toString(), (left, pages) -> complete.set(left == 0), 10, 3_000, -1);
+            }
+            if (!complete.get()) {
+                throw new SQLException("Cannot copy " + live + ". It is missing, damaged or busy, or the disk is full");
             }
         });
     }
