@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.retention;
 
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.HoldName;
 import dev.outrigger.backup.internal.names.InterimName;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -132,17 +133,36 @@ public final class Holds {
     /**
      * Records a restore in the holds from a sequence number on, unless their backups have a table that was not restored.
      *
+     * <p>If such a table was gone before the loss, the hold stays as it is for the last copies of that table. An interim record then tells
+     * the tool that later backups are real.
+     *
      * @param backups all backups of the writer
      */
     public void restored(long from, Set<TableName> tables, List<WriterBackup> backups) throws IOException {
         long last = repository.index().next(writer) - 1;
         for (HoldName hold : names) {
             HoldName restored = new HoldName(hold.writer(), hold.sequence(), Optional.of(last));
-            if (hold.sequence() >= from && !hold.equals(restored) && isCovered(hold, backups, tables)) {
+            if (hold.sequence() < from || hold.equals(restored)) {
+                continue;
+            }
+            if (isCovered(hold, backups, tables)) {
                 repository.records().write(restored, new byte[0]);
                 repository.records().remove(List.of(hold));
+            } else if (isCovered(hold, sinceLastOfAllTables(hold, backups), tables)) {
+                write(InterimName.of(restored));
             }
         }
+    }
+
+    /** Leaves out the backups before the last one that is known to have all tables of the node that was lost. */
+    private static List<WriterBackup> sinceLastOfAllTables(HoldName hold, List<WriterBackup> backups) {
+        long last = backups.stream()
+                .filter(backup -> backup.sequence() <= hold.sequence() && !backup.partial())
+                .filter(backup -> backup.id().value().startsWith(BackupId.SCHEDULED_PREFIX))
+                .mapToLong(WriterBackup::sequence)
+                .max()
+                .orElse(0);
+        return backups.stream().filter(backup -> backup.sequence() >= last).toList();
     }
 
     /**

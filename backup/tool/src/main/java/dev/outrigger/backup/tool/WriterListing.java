@@ -42,7 +42,7 @@ final class WriterListing {
     static WriterListing read(BackupRepository repository, WriterName writer) throws IOException {
         WriterListing listing = new WriterListing(writer);
         repository.forEach((file, object) -> listing.add(file));
-        // A node writes the name with the restore first, and may have ended before it removed the other.
+        // The first name of a hold stays for a table that was gone before the loss, or after a crash.
         Set<Long> restored = listing.losses.stream()
                 .filter(WriterListing::isRestored)
                 .map(InterimName::sequence)

@@ -116,6 +116,25 @@ class LostVolumesTest {
     }
 
     @Test
+    void aTableThatWasDroppedLongAgoDoesNotStopTheSecondRestore() throws Exception {
+        write("users", "first");
+        write("orders", "orders");
+        runScheduled(this::awaitScheduledBackup);
+        Files.move(file("orders").getParent(), home.resolve("dropped"));
+        runScheduled(this::awaitScheduledBackup);
+
+        loseVolume();
+        init(0);
+        write("users", "second");
+        runScheduled(this::awaitScheduledBackup);
+
+        loseVolume();
+        init(0);
+        assertThat(file("users")).hasContent("second");
+        assertThat(files(".*~hold~\\d+")).as("the hold on the dropped table").hasSize(1);
+    }
+
+    @Test
     void dismissingTheNoticeMakesTheLaterBackupsCount() throws Exception {
         write("users", "old");
         run(node -> backUp(node, "old", ""));
