@@ -96,7 +96,8 @@ final class EngineNode implements AutoCloseable {
         String body = "{\"backup_id\":\"b" + backup + "\",\"location\":\"" + location + "\"" + more + "}";
         return request("/api/v1" + path)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body)).build();
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
     }
 
     private HttpRequest.Builder request(String path) {
