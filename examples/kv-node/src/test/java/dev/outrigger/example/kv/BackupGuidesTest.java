@@ -143,7 +143,7 @@ class BackupGuidesTest {
                 ProjectFiles.file("examples/hosts/engines/src/test/java/dev/outrigger/example/hosts/Recipes.java"));
         assertThat(PageExample.blocks("docs/guides/directories.md"))
                 .filteredOn(block -> !PageExample.isSourceFile(block))
-                .hasSize(5)
+                .hasSize(6)
                 .allSatisfy(recipe -> assertThat(tested).contains(recipe.indent(4)));
     }
 
