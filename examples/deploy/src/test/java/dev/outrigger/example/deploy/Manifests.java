@@ -17,6 +17,7 @@ import tools.jackson.databind.MappingIterator;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.dataformat.yaml.YAMLAnchorReplayingFactory;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Reads YAML into the published models of Kubernetes, and refuses fields that they do not know. */
@@ -29,7 +30,7 @@ final class Manifests {
             "NetworkPolicy", NetworkPolicy.class,
             "ServiceMonitor", ServiceMonitor.class);
 
-    static final YAMLMapper YAML = YAMLMapper.builder()
+    static final YAMLMapper YAML = YAMLMapper.builder(new YAMLAnchorReplayingFactory())
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .annotationIntrospector(new StrictIntrospector())
             .build();
