@@ -108,6 +108,7 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
     @Override
     public boolean shareMoment(TableName one, TableName other) {
         return settings.writeLock
+                .filter(locks -> settings.checkpoint.isEmpty())
                 .filter(locks -> locks.apply(one).equals(locks.apply(other)))
                 .isPresent();
     }
