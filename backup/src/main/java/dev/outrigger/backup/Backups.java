@@ -179,7 +179,8 @@ public final class Backups implements Extension, AutoCloseable {
                 .workers(WORKERS + hostWorkers + chosen.workers())
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
-        this.services = JobContexts.services(settings, stores, jobStores, queue, this::askMembers, this::list, () -> names);
+        this.services =
+                JobContexts.services(settings, stores, jobStores, queue, this::askMembers, this::list, () -> names);
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
@@ -187,10 +188,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.droppedTables = new DroppedTableService(services);
         this.scheduler = topology.newScheduler(backups);
         this.search = new ReplacementSearch(
-                services.replacement(),
-                services.backup(),
-                services.repositories(),
-                settings::isOnlyRead);
+                services.replacement(), services.backup(), services.repositories(), settings::isOnlyRead);
 
         this.replacementCheck = new ReplacementCheck(search::note);
         this.locationCheck = newLocationCheck(settings);
@@ -201,7 +199,8 @@ public final class Backups implements Extension, AutoCloseable {
         addTaskTypes(settings.taskOptions, settings.keys.clearAllowed());
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
-        this.restoreWait = newRestoreWait(settings); // After the topology has learned what the backup tool has restored.
+        this.restoreWait =
+                newRestoreWait(settings); // After the topology has learned what the backup tool has restored.
         services.replacement().watch(this::replacementChanged);
         closedTables.start();
     }
@@ -271,8 +270,10 @@ public final class Backups implements Extension, AutoCloseable {
         Optional<String> refusal = policies.safeguards().active().clearRefusal();
         return clearAllowed && refusal.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new ClearTextGuard(new NodePredecessors(search, queue, services.toolRestores()), services.repositories(), refusal));
+                : Optional.of(new ClearTextGuard(
+                        new NodePredecessors(search, queue, services.toolRestores()),
+                        services.repositories(),
+                        refusal));
     }
 
     /**

@@ -63,7 +63,8 @@ final class JobContexts {
                 new RestorePriority());
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
         locations.addAll(settings.roots);
-        Replacement replacement = new Replacement(jobStores.replacement(), jobStores.toolRestores(), backup, locations, repositories, members, catalog);
+        Replacement replacement = new Replacement(
+                jobStores.replacement(), jobStores.toolRestores(), backup, locations, repositories, members, catalog);
         return new JobServices(
                 backup,
                 restore,

@@ -116,7 +116,12 @@ class ClusterReplacementTest {
     }
 
     private HealthStatus statusOf(String member) throws Exception {
-        return cluster.node(member).sidecar.checks.get("backup-replacement").check().status();
+        return cluster.node(member)
+                .sidecar
+                .checks
+                .get("backup-replacement")
+                .check()
+                .status();
     }
 
     /** Gives the hosts of some members a route with the path of the library's, from their next start on. Returns its calls. */

@@ -233,8 +233,8 @@ class LostDataTest {
         assertThat(waits()).isTrue();
         assertThat(plannedRuns()).isEmpty();
 
-        host.settings = builder -> builder.waitForRestore()
-                .settings(Settings.of(Map.of("backup-wait-for-restore", "false")));
+        host.settings =
+                builder -> builder.waitForRestore().settings(Settings.of(Map.of("backup-wait-for-restore", "false")));
         host.restart();
         assertThat(waits()).isFalse();
         assertThat(plannedRuns()).containsExactly("pending");
@@ -242,7 +242,8 @@ class LostDataTest {
 
     @Test
     void aNodeThatHasFoundNothingOrWasUpgradedDoesNotWaitWhenTheSettingIsAdded() throws Exception {
-        host.eventually(() -> assertThat(node.get("/replacement")).contains("\"clear\":[\"s3://bucket\",\"" + TEST_LOCATION));
+        host.eventually(
+                () -> assertThat(node.get("/replacement")).contains("\"clear\":[\"s3://bucket\",\"" + TEST_LOCATION));
         node.store().setHook(StoreHooks.failingAlways());
         host.restart();
         assertThat(waits()).isFalse();
@@ -266,7 +267,8 @@ class LostDataTest {
     void aStoredEndOfTheWaitOpens() throws Exception {
         host.close();
         Files.writeString(
-                host.state.resolve("replacement.json"), "{\"format_version\":1,\"since\":\"2026-12-27T08:00:00.250Z\"}");
+                host.state.resolve("replacement.json"),
+                "{\"format_version\":1,\"since\":\"2026-12-27T08:00:00.250Z\"}");
         Files.writeString(
                 host.state.resolve("restore-wait.json"),
                 "{\"format_version\":1,\"since\":\"2026-12-27T08:00:00.250Z\"}");
@@ -279,7 +281,9 @@ class LostDataTest {
         BackupsBuilder member = host.builder().writer("cluster").plans(node.plans);
         member.cluster(
                 (ShardPlacement) Proxy.newProxyInstance(
-                        getClass().getClassLoader(), new Class<?>[] {ShardPlacement.class}, (self, method, args) -> null),
+                        getClass().getClassLoader(),
+                        new Class<?>[] {ShardPlacement.class},
+                        (self, method, args) -> null),
                 PeerAccess.of(PeerCredentials.none()));
         assertThatIllegalArgumentException()
                 .isThrownBy(member::open)

@@ -59,7 +59,8 @@ class RestoredByToolTest {
     private String leaveARestoreUnfinished() throws Exception {
         node.store().setHook(StoreHooks.failing(MemoryStore.Operation.READ, ".tar.zst"));
         String job = host.requestRestore("real", "");
-        Awaitility.await().until(() -> node.job(job).optionalString("last_error").isPresent());
+        Awaitility.await()
+                .until(() -> node.job(job).optionalString("last_error").isPresent());
         host.close();
         node.store().setHook(StoreHooks.NONE);
         return job;
@@ -260,7 +261,9 @@ class RestoredByToolTest {
         Files.writeString(
                 record,
                 Files.readString(record)
-                        .replace("\"known\":[]", "\"known\":[\"" + restore.restore().value() + "\"]"));
+                        .replace(
+                                "\"known\":[]",
+                                "\"known\":[\"" + restore.restore().value() + "\"]"));
         host.start();
         host.eventually(() -> {
             node.wakeQueue();
@@ -279,7 +282,8 @@ class RestoredByToolTest {
         assertThat(host.marker("orders")).hasContent(restore.marker());
 
         TestFiles.remove(obstacle);
-        host.eventually(() -> assertThat(host.marker("orders")).hasContent(restore.restore().value()));
+        host.eventually(() ->
+                assertThat(host.marker("orders")).hasContent(restore.restore().value()));
     }
 
     @Test
@@ -296,7 +300,8 @@ class RestoredByToolTest {
         assertThat(host.requestBackup("clear", "\"rule\":\"default\""))
                 .contains("data was restored from the encrypted backup secret at file:///mnt/bucket");
 
-        host.settings = builder -> builder.signingKey(new byte[16]).writer("node-2").allowClear();
+        host.settings =
+                builder -> builder.signingKey(new byte[16]).writer("node-2").allowClear();
         host.restart();
         host.backUp("allowed");
         assertThat(host.state.resolve("tool-restores.json")).content().contains("\"encrypted\":null");

@@ -15,7 +15,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** Finds the backups that a node may have its data from, in its replacement note, its jobs and the restores by the backup tool. Safe for use by many threads. */
-public record NodePredecessors(ReplacementSearch search, TaskQueue queue, ToolRestores ofTool) implements ClearTextGuard.Predecessors {
+public record NodePredecessors(ReplacementSearch search, TaskQueue queue, ToolRestores ofTool)
+        implements ClearTextGuard.Predecessors {
 
     /** Returns the backup of the last restore, unless a backup has completed since. */
     public static Optional<BackupReference> restored(TaskQueue queue) {

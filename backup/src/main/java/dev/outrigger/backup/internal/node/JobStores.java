@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param replacement stores what the node has found out since the directory was new
  * @param toolRestores stores what the node has learned of restores by the backup tool
  */
-public record JobStores(TaskStore tasks, MonitoredPlanStore plans, ReplacementFile replacement, ToolRestores toolRestores)
+public record JobStores(
+        TaskStore tasks, MonitoredPlanStore plans, ReplacementFile replacement, ToolRestores toolRestores)
         implements AutoCloseable {
 
     /** The directory for the parts of large uploads, below the state directory. */
@@ -55,7 +56,10 @@ public record JobStores(TaskStore tasks, MonitoredPlanStore plans, ReplacementFi
         try {
             PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
             return new JobStores(
-                    tasks, new MonitoredPlanStore(plans), created.orElseGet(() -> ReplacementFile.open(state)), ToolRestores.open(state));
+                    tasks,
+                    new MonitoredPlanStore(plans),
+                    created.orElseGet(() -> ReplacementFile.open(state)),
+                    ToolRestores.open(state));
         } catch (IOException | RuntimeException e) {
             tasks.close();
             throw e;

@@ -35,7 +35,9 @@ final class LocalRestoreTask extends RestoreTask {
             return savedResult();
         }
         if (services.toolRestores().supersede(restore)) {
-            LOG.warn("Restore {} is canceled, since the backup tool has restored this node after it was requested", restore);
+            LOG.warn(
+                    "Restore {} is canceled, since the backup tool has restored this node after it was requested",
+                    restore);
             control.log("canceled, since the backup tool has restored this node after this job was requested");
             services.queue().cancel(control.task().id());
         }

@@ -110,7 +110,10 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
                 unfinished.stream().map(plan -> plan.restore().value()),
                 unfinishedJobs().map(Task::payload));
         services.toolRestores()
-                .learn(markers, () -> restores.collect(Collectors.toSet()), services.queue().now());
+                .learn(
+                        markers,
+                        () -> restores.collect(Collectors.toSet()),
+                        services.queue().now());
     }
 
     private List<RestorePlan> readPlans() {
@@ -123,7 +126,9 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
     }
 
     private Stream<Task> unfinishedJobs() {
-        return services.queue().tasks(RestoreTask.TYPE).filter(job -> !job.state().isFinal());
+        return services.queue()
+                .tasks(RestoreTask.TYPE)
+                .filter(job -> !job.state().isFinal());
     }
 
     /** Removes staged files without a plan, settles plans whose jobs have ended, and creates missing jobs. */

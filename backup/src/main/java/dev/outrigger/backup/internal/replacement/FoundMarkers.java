@@ -128,7 +128,8 @@ public final class FoundMarkers {
         Set<TableName> here = new HashSet<>();
         records.values().stream()
                 .filter(other -> !other.time().isBefore(restore.time()))
-                .forEach(other -> here.addAll(tables.getOrDefault(other.restore().value(), Set.of())));
+                .forEach(
+                        other -> here.addAll(tables.getOrDefault(other.restore().value(), Set.of())));
         here.retainAll(Set.copyOf(restore.tables()));
         return here;
     }

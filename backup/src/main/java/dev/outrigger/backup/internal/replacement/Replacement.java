@@ -317,7 +317,8 @@ public final class Replacement {
     /** Returns false if the backup is that of another writer, or has no hold. */
     private boolean recordInOwnHold(BackupRepository repository, Manifest backup, Set<TableName> tables)
             throws IOException {
-        Optional<Long> hold = ownSequence(backup).map(Holds.read(repository, writer).sequences()::ceiling);
+        Optional<Long> hold =
+                ownSequence(backup).map(Holds.read(repository, writer).sequences()::ceiling);
         if (hold.isPresent()) {
             // An earlier hold stays: after two losses, the restored backup may be an empty one from between them.
             recordRestore(repository, all -> hold.get(), tables);
@@ -345,8 +346,7 @@ public final class Replacement {
     }
 
     /** Lets the holds from a sequence number on expire with the next backup of their tables. */
-    void recordRestore(
-            BackupRepository repository, ToLongFunction<NavigableSet<Long>> from, Set<TableName> restored)
+    void recordRestore(BackupRepository repository, ToLongFunction<NavigableSet<Long>> from, Set<TableName> restored)
             throws IOException {
         Holds holds = Holds.read(repository, writer);
         if (holds.sequences().isEmpty()) {

@@ -89,7 +89,8 @@ public record ReplacementNote(
     /** Returns why a node that has found backups of its own writer is degraded. */
     String cause() {
         return "this node may have lost its data: it started with a new state directory at " + ReadableUnits.time(since)
-                + ", and has found older backups of its writer " + own.orElseThrow().value();
+                + ", and has found older backups of its writer "
+                + own.orElseThrow().value();
     }
 
     /** Returns what an operator does about the {@link #cause}. */

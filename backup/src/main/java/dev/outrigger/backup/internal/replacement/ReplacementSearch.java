@@ -61,10 +61,7 @@ public final class ReplacementSearch {
      * @param onlyRead tells where the node writes no backups
      */
     public ReplacementSearch(
-            Replacement replacement,
-            BackupContext context,
-            Repositories repositories,
-            Predicate<Location> onlyRead) {
+            Replacement replacement, BackupContext context, Repositories repositories, Predicate<Location> onlyRead) {
         this.replacement = replacement;
         this.context = context;
         this.repositories = repositories;
@@ -244,7 +241,8 @@ public final class ReplacementSearch {
                 replacement.searched(location, older.isNone() && (onlyRead || isHeld));
                 doubt = isKnown
                         ? Optional.empty()
-                        : Optional.of("has backups of this node's writer that it cannot read or cannot protect with a hold");
+                        : Optional.of(
+                                "has backups of this node's writer that it cannot read or cannot protect with a hold");
             }
             replacement.changed();
             replacement.endIfRestored();

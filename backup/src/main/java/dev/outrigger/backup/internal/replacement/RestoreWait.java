@@ -92,7 +92,8 @@ public final class RestoreWait {
     private Optional<String> whyWait(Instant since) {
         // Before the note, since a search publishes its note before its end.
         List<String> unsearched = search.unsearched();
-        Optional<ReplacementNote> note = search.note().filter(found -> found.own().isPresent());
+        Optional<ReplacementNote> note =
+                search.note().filter(found -> found.own().isPresent());
         if (note.isPresent()) {
             record(false, since);
             return Optional.of(note.get().cause() + ". " + note.get().remedy());
@@ -101,8 +102,9 @@ public final class RestoreWait {
             record(true, since);
             return Optional.empty();
         }
-        return Optional.of("this node has a new state directory, and does not know yet whether it must restore a backup: "
-                + String.join("; ", unsearched));
+        return Optional.of(
+                "this node has a new state directory, and does not know yet whether it must restore a backup: "
+                        + String.join("; ", unsearched));
     }
 
     private void record(boolean isSearched, Instant since) {
@@ -114,8 +116,8 @@ public final class RestoreWait {
             if (isSearched) {
                 DurableFile.write(
                         file,
-                        JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)
-                                .field("since", since.toString())));
+                        JsonWriter.object(json ->
+                                json.field("format_version", FORMAT_VERSION).field("since", since.toString())));
             } else {
                 Files.deleteIfExists(file);
             }

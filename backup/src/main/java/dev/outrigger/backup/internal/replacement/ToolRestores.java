@@ -83,11 +83,13 @@ public final class ToolRestores {
             List<Unsettled> unsettled = new ArrayList<>(state.unsettled());
             Optional<String> encrypted = state.encrypted();
             for (ToolRestore restore : markers.records()) {
-                Optional<Unsettled> learned = state.known().contains(restore.restore().value())
-                        ? Optional.empty()
-                        : unsettled(restore, markers.tablesOf(restore));
+                Optional<Unsettled> learned =
+                        state.known().contains(restore.restore().value())
+                                ? Optional.empty()
+                                : unsettled(restore, markers.tablesOf(restore));
                 if (learned.isPresent()) {
-                    unsettled.removeIf(earlier -> earlier.restore().equals(learned.get().restore()));
+                    unsettled.removeIf(
+                            earlier -> earlier.restore().equals(learned.get().restore()));
                     unsettled.add(learned.get());
                     String name = learned.get().backup().clientId() + " at " + restore.location();
                     encrypted = restore.isEncrypted() ? Optional.of(name) : encrypted;

@@ -151,7 +151,8 @@ class RecoveryAnswersTest {
                 .allMatch(probe -> client.get(probe).statusCode() == 200);
         assertThat(client.get("/metrics").body())
                 .as("the series for which the alert CheckFailing fires")
-                .containsPattern("outrigger_health_status\\{check=\"backup-replacement\",.*critical=\"false\"} 0(\\.0)?\n");
+                .containsPattern(
+                        "outrigger_health_status\\{check=\"backup-replacement\",.*critical=\"false\"} 0(\\.0)?\n");
 
         client.send(
                 "POST",

@@ -66,7 +66,8 @@ class RecoveryDrillTest {
                 drill.guide().follow("Dismiss the notice");
                 assertThat(overview(another)).doesNotContain("replaces");
             }
-            assertThat(drill.guide().remaining()).containsExactly(RecoveryDrill.LOST_MEMBER, RecoveryDrill.STOPPED_NODE);
+            assertThat(drill.guide().remaining())
+                    .containsExactly(RecoveryDrill.LOST_MEMBER, RecoveryDrill.STOPPED_NODE);
         }
     }
 
