@@ -37,6 +37,7 @@ final class Checkpoints {
     private final Map<TableName, CheckpointRun> runs = new HashMap<>();
     private final Map<TableName, CheckpointSpace> spaces = new HashMap<>();
     private final List<TableName> restoring = new ArrayList<>();
+    private boolean isStopped;
 
     /** @param isRejected tells whether the directory of a table has the files of a restore that has failed */
     Checkpoints(DirectoryTablesBuilder settings, Predicate<TableName> isRejected) {
@@ -70,6 +71,9 @@ final class Checkpoints {
         // The action of a canceled backup may be about to return.
         await(() -> !restoring.contains(name)
                 && runOf(name).filter(run -> !run.hangs()).isEmpty());
+        if (isStopped) {
+            throw new TableException("DirectoryTables is closed, so no checkpoint is begun. Restart the node");
+        }
         if (runOf(name).isPresent()) {
             throw new TableException("The checkpoint of an earlier backup has not returned, so no other one is begun."
                     + " If it hangs, restart the node");
@@ -139,10 +143,11 @@ final class Checkpoints {
         return true;
     }
 
-    /** Gives up the checkpoints that run, and waits a little for their actions. */
+    /** Gives up the checkpoints that run, and waits a little for their actions. Lets no other one begin. */
     void stop() {
         List<CheckpointRun> running;
         synchronized (this) {
+            isStopped = true;
             running = List.copyOf(runs.values());
         }
         Interrupts.join(running.stream().flatMap(run -> run.stop().stream()).toList(), STOP_TIMEOUT);

@@ -195,6 +195,15 @@ class HangingCheckpointTest {
     }
 
     @Test
+    void noActionBeginsAfterTheTablesAreClosed() throws Exception {
+        DirectoryTables tables = engine.open(engine::link);
+        tables.close();
+
+        assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("DirectoryTables is closed");
+        assertThat(engine.calls).hasValue(0);
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void anActionThatReachesTheReserveLosesWhatItWrites() throws Exception {
         CompletableFuture<OutputStream> file = new CompletableFuture<>();
