@@ -54,6 +54,7 @@ final class CheckpointFiles {
         if (!listing.excludedNames.isEmpty()) {
             warnings.add("excluded from table " + table.name + ": " + listing.excludedNames);
         }
+        live.findMoved(listing.files.stream().map(Entry::name).toList()).ifPresent(this::warnOfMoved);
         boolean hasOwnLinks = table.openSnapshots.get() > 0;
         List<LiveFile> linked = new ArrayList<>();
         for (Entry entry : listing.files) {
@@ -70,6 +71,13 @@ final class CheckpointFiles {
             }
         }
         links.secure(linked);
+    }
+
+    /** No failure, since an open action may import the files from where the checkpoint has them. */
+    private void warnOfMoved(String name) {
+        warnings.add("the checkpoint of table " + table.name + " has " + quoted(name) + " in another directory."
+                + " After a restore, the engine may not find its files, and start empty."
+                + " Let the action write each file to the path that it has within the table");
     }
 
     /** Lists the files only now, since a fingerprint that opens the copy with the engine may have changed them. */

@@ -1,14 +1,17 @@
 package dev.outrigger.backup.directory;
 
 import static dev.outrigger.backup.internal.host.UnixFile.GROUP;
+import static java.util.stream.Collectors.toSet;
 
 import dev.outrigger.backup.internal.host.UnixFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -102,6 +105,26 @@ final class LiveSurvey {
 
     boolean hasFile(Object identity) {
         return identities.contains(identity);
+    }
+
+    /** Returns a live file that the copy has in another directory, unless some file of the copy is where a live one is. */
+    Optional<String> findMoved(List<String> copied) {
+        if (copied.stream().anyMatch(this::isFile)) {
+            return Optional.empty();
+        }
+        Set<String> lastNames = copied.stream().map(LiveSurvey::lastName).collect(toSet());
+        return byName.keySet().stream()
+                .filter(name -> isFile(name) && lastNames.contains(lastName(name)))
+                .min(Comparator.naturalOrder());
+    }
+
+    private boolean isFile(String name) {
+        UnixFile found = byName.get(name);
+        return found != null && !found.isDirectory();
+    }
+
+    private static String lastName(String name) {
+        return name.substring(name.lastIndexOf('/') + 1);
     }
 
     /**

@@ -128,6 +128,24 @@ class CheckpointTest {
         assertThat(engine.host.contents(ORDERS)).containsExactly(entry("rows", "live"));
     }
 
+    @ParameterizedTest
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    @CsvSource({"CURRENT, true", "app/db/CURRENT, true", "db/CURRENT, false", "CURRENT rows, false", "dump, false"})
+    void aCopyWithAllFilesInOtherDirectoriesGetsAWarning(String names, boolean warns) throws Exception {
+        engine.host.write("orders/db/CURRENT", "live");
+        DirectoryTables tables = engine.open((table, copy) -> {
+            for (String name : names.split(" ")) {
+                TestFiles.write(copy.resolve(name), "copied");
+            }
+        });
+
+        try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
+            assertThat(TableLayout.of(tables).warnings(snapshot))
+                    .hasSize(warns ? 1 : 0)
+                    .allMatch(warning -> warning.contains("has 'db/CURRENT' in another directory"));
+        }
+    }
+
     @Test
     void theCopyOfAProcessThatHasCrashedIsRemovedAtTheNextStart() throws Exception {
         engine.open(engine::link).snapshot(ORDERS).orElseThrow();
