@@ -130,8 +130,11 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      *
      * <p>Called on a thread of its own, without the write lock. It is never called twice at once for a table, nor while
      * a restore replaces that table. It is never interrupted, since that would close the file channels of the engine.
-     * If the backup gives up, the directory is taken away, and the action is left to end. A node that closes
-     * waits up to 8 seconds for that, so an action that takes longer may still run when the host closes its engine.
+     * If the backup gives up, the directory is taken away, and the action is left to end.
+     *
+     * <p>So the action may still run when the host closes its engine: a node that closes waits only for the action of a
+     * running backup, and for at most 8 seconds. A native engine such as RocksDB can then crash the process. Let the
+     * action hold a lock that the host also takes to close the engine, and let it throw if the engine is closed.
      */
     @FunctionalInterface
     public interface Checkpoint {
