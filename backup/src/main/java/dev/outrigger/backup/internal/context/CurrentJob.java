@@ -23,7 +23,7 @@ public final class CurrentJob {
         }
     }
 
-    /** @throws JobStoppedException if this thread works for a job that must stop */
+    /** Throws {@link JobStoppedException} if this thread works for a job that must stop. */
     public static void throwIfStopped() {
         JobControl control = CONTROL.get();
         if (control == null) {

@@ -20,7 +20,7 @@ public abstract class StoppedTablesOwner {
     @FunctionalInterface
     public interface Finder {
 
-        /** @param steps is told before each change of the file system */
+        /** Returns its tables, which tell {@code steps} before each change of the file system. */
         StoppedTables find(Consumer<String> steps) throws IOException;
     }
 }
