@@ -52,8 +52,8 @@ public record CheckOptions(
      * Returns the options of a check whose failure only a restart repairs. The check is critical and local, runs every
      * 5 s with a timeout of 1 s, fails or passes with a single result, and is never interrupted.
      *
-     * <p>While a backup or restore pauses the host, and for {@linkplain #rise(int) rise} calls afterwards, a failure
-     * only makes the node not ready. That grace lasts at most 30 minutes, unless the sidecar has another limit.
+     * <p>While a backup or restore pauses the host, and for at least {@linkplain #rise(int) rise} calls afterwards, a
+     * failure only makes the node not ready. That grace lasts at most 30 minutes, unless the sidecar has another limit.
      */
     public static CheckOptions liveness() {
         return defaults(CheckKind.LIVENESS);

@@ -1,5 +1,6 @@
 package dev.outrigger.health.internal;
 
+import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.internal.Pauses.Pause;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -7,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a {@linkplain Pauses pause} excuses the failure of one liveness check. A pause covers the check until {@code rise} calls
- * that began after the pause have a result.
+ * that began after the pause have a result, and these calls have decided the status by themselves: the check passes, or the last {@code fall}
+ * of them have failed. Otherwise the failures of the pause would kill a node whose own failures the options tolerate.
  *
  * <pre>
  *   not failing ── fails while covered ──▶ excused ── no longer covered, or the deadline ──▶ dead
@@ -26,13 +28,16 @@ final class LivenessGrace {
 
     private final Pauses pauses;
     private final long limitNanos;
-    private final int rise;
+    private final CheckOptions options;
 
     private long seenEndCount;
     private long endCountAtCall;
 
-    /** How many calls the check still gets after the pause that ended last. */
+    /** How many calls the check still gets at least after the pause that ended last. */
     private int callsLeft;
+
+    /** How many more failures in a row show that the pause is not their cause. Zero once the check has passed. */
+    private int failuresLeft;
 
     private boolean wasFailing;
 
@@ -41,10 +46,10 @@ final class LivenessGrace {
 
     private Optional<Pauses.Job> excusedBy = Optional.empty();
 
-    LivenessGrace(Pauses pauses, long limitNanos, int rise) {
+    LivenessGrace(Pauses pauses, long limitNanos, CheckOptions options) {
         this.pauses = pauses;
         this.limitNanos = limitNanos;
-        this.rise = rise;
+        this.options = options;
     }
 
     /** Returns the job whose pause excuses the failure. */
@@ -56,11 +61,21 @@ final class LivenessGrace {
         endCountAtCall = pauses.endCount();
     }
 
-    /** Counts a result, or a further interval of a call that hangs, unless a pause has ended since the call began. */
-    void onOutcome() {
+    /**
+     * Counts a result, or a further interval of a call that hangs, unless a pause has ended since the call began.
+     *
+     * @param checkPasses whether the check passes with this result, after {@code fall} and {@code rise} are applied
+     */
+    void onOutcome(boolean callPassed, boolean checkPasses) {
         noteEndedPauses();
-        if (endCountAtCall == seenEndCount && callsLeft > 0) {
-            callsLeft--;
+        if (endCountAtCall != seenEndCount || !isAfterPause()) {
+            return;
+        }
+        callsLeft = Math.max(0, callsLeft - 1);
+        if (callPassed) {
+            failuresLeft = checkPasses ? 0 : options.fall();
+        } else {
+            failuresLeft = Math.max(0, failuresLeft - 1);
         }
     }
 
@@ -82,7 +97,7 @@ final class LivenessGrace {
         if (excusedBy.isEmpty() || isRecent(pauses.newestOpen(), now)) {
             return dueAt;
         }
-        return now + Math.min(dueAt - now, (deadline - now) / (callsLeft + 1L));
+        return now + Math.min(dueAt - now, (deadline - now) / (options.rise() + 1L));
     }
 
     /** Returns the nanoseconds after which {@link #update} must be called again. */
@@ -94,9 +109,13 @@ final class LivenessGrace {
     private @Nullable Pause coveringPause(long now) {
         Pause open = pauses.newestOpen(); // First, so that a pause that ends just now is seen either way.
         noteEndedPauses();
-        Pause ended = callsLeft > 0 ? pauses.lastEnded() : null;
+        Pause ended = isAfterPause() ? pauses.newestEnded() : null;
         Pause newest = open == null || (ended != null && ended.beganAt - open.beganAt > 0) ? ended : open;
         return isRecent(newest, now) ? newest : null;
+    }
+
+    private boolean isAfterPause() {
+        return callsLeft > 0 || failuresLeft > 0;
     }
 
     private boolean isRecent(@Nullable Pause pause, long now) {
@@ -107,7 +126,8 @@ final class LivenessGrace {
         long endCount = pauses.endCount();
         if (endCount != seenEndCount) {
             seenEndCount = endCount;
-            callsLeft = rise;
+            callsLeft = options.rise();
+            failuresLeft = options.fall();
         }
     }
 }

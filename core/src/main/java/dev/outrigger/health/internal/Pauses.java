@@ -15,7 +15,7 @@ public final class Pauses {
 
     // Guarded by this.
     private final List<Pause> open = new ArrayList<>();
-    private @Nullable Pause lastEnded;
+    private @Nullable Pause newestEnded;
     private long endCount;
     private LongSupplier clock = () -> 0;
 
@@ -49,7 +49,9 @@ public final class Pauses {
         public void end() {
             synchronized (Pauses.this) {
                 if (open.remove(this)) {
-                    lastEnded = this;
+                    if (newestEnded == null || beganAt - newestEnded.beganAt >= 0) {
+                        newestEnded = this;
+                    }
                     endCount++;
                 }
             }
@@ -69,7 +71,7 @@ public final class Pauses {
         for (Pause pause : open) {
             pause.beganAt = clock.getAsLong();
         }
-        lastEnded = null;
+        newestEnded = null;
     }
 
     /** Returns the pause that began last among those that have not ended. */
@@ -77,8 +79,9 @@ public final class Pauses {
         return open.isEmpty() ? null : open.get(open.size() - 1);
     }
 
-    synchronized @Nullable Pause lastEnded() {
-        return lastEnded;
+    /** Returns the pause that began last among those that have ended. An older one may be past the limit of the grace. */
+    synchronized @Nullable Pause newestEnded() {
+        return newestEnded;
     }
 
     /** Returns how many pauses have ended. */

@@ -83,7 +83,7 @@ final class ScheduledCheck {
     /** Lets pauses excuse the failures of this check, if it is a liveness check of the host. */
     void watch(Pauses pauses, Duration limit) {
         if (options.kind() == CheckKind.LIVENESS && !(check instanceof LibraryCheck)) {
-            grace = new LivenessGrace(pauses, limit.toNanos(), options.rise());
+            grace = new LivenessGrace(pauses, limit.toNanos(), options);
         }
     }
 
@@ -238,7 +238,7 @@ final class ScheduledCheck {
         }
         counter.add(outcome.isPassing());
         if (grace != null) {
-            grace.onOutcome();
+            grace.onOutcome(outcome.isPassing(), counter.state() == RiseFallCounter.State.PASSING);
         }
         // A hanging call is counted once per interval, each time with the duration since the last count.
         totals = totals.plusResult(Duration.ofNanos(elapsedNanos - countedUntil));

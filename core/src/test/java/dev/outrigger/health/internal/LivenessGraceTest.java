@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unless a test says otherwise, the check is called every 5 seconds, and the grace lasts a minute. */
 class LivenessGraceTest {
@@ -114,13 +115,13 @@ class LivenessGraceTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1", "3, 1", "1, 3", "3, 3"})
-    void aCheckThatStillFailsAfterItsRiseCallsIsDead(int rise, int fall) {
+    void aCheckThatStillFailsAfterItsRiseAndFallCallsIsDead(int rise, int fall) {
         start(liveness().rise(rise).fall(fall));
         Pause pause = failInPause(BACKUP);
         run(10);
         pause.end();
 
-        run(5 * rise - 1);
+        run(5 * Math.max(rise, fall) - 1);
         assertNeverDead();
         run(1);
         assertThat(monitor.report().isLive()).isFalse();
@@ -134,6 +135,64 @@ class LivenessGraceTest {
         recover();
         run(5);
         assertThat(monitor.report().isReady()).isFalse();
+        run(5);
+
+        assertThat(monitor.report().isReady()).isTrue();
+        assertNeverDead();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void failuresInAPauseDoNotCountTowardsTheFallAfterIt(int failuresInPause) {
+        start(liveness().fall(3));
+        Pause pause = failInPause(BACKUP);
+        run(5 * (failuresInPause - 1));
+        pause.end();
+        fail();
+        fail();
+        recover();
+
+        assertThat(monitor.report().isReady()).isTrue();
+        assertNeverDead();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aCheckThatPassesAgainMayFinishItsRise(int fall) {
+        start(liveness().rise(3).fall(fall));
+        Pause pause = failInPause(BACKUP);
+        run(10);
+        pause.end();
+        fail();
+        recover();
+        run(10);
+
+        assertThat(monitor.report().isReady()).isTrue();
+        assertNeverDead();
+    }
+
+    @Test
+    void aCheckThatNeverFinishesItsRiseIsDeadAtTheLimit() {
+        start(liveness().rise(2).fall(2));
+        Pause pause = failInPause(BACKUP);
+        fail();
+        pause.end();
+        engine.setCheck(() -> engine.calls() % 2 == 0 ? HealthResult.healthy() : HealthResult.unhealthy("closed"));
+        run(49);
+        assertNeverDead();
+
+        run(2);
+        assertThat(monitor.report().isLive()).isFalse();
+    }
+
+    @Test
+    void theEndOfAnOldPauseDoesNotTakeTheCallsAfterANewOne() {
+        start(liveness().rise(2));
+        Pause old = pauses.begin(BACKUP);
+        run(60);
+        failInPause(RESTORE).end();
+        old.end();
+        recover();
         run(5);
 
         assertThat(monitor.report().isReady()).isTrue();
