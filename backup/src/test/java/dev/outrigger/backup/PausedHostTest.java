@@ -53,6 +53,7 @@ class PausedHostTest {
     private final AtomicInteger failingOpens = new AtomicInteger();
     private final List<String> excuses = new CopyOnWriteArrayList<>();
     private volatile boolean serves = true;
+    private volatile Runnable beforeOpen = () -> {};
 
     private final HealthMonitor monitor = HealthMonitor.builder()
             .check(
@@ -180,6 +181,28 @@ class PausedHostTest {
         assertThat(excuses).endsWith("none");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTableThatHasBeenClosedForTooLongExcusesNoNewFailure(boolean hasLaterRestore) throws Exception {
+        start(closing(), false);
+        run("/backup", "");
+        failingOpens.set(Integer.MAX_VALUE);
+        run("/backup", "");
+        serveAgain(); // The check does not depend on this table.
+        await(() -> monitor.report().isReady());
+        skippedNanos.set(Duration.ofMinutes(30).toNanos());
+        if (hasLaterRestore) {
+            run("/restore", OVERWRITE);
+            serveAgain();
+        }
+        awaitCalls();
+        excuses.clear();
+
+        beforeOpen = this::stopServing;
+        await(() -> !excuses.isEmpty());
+        assertThat(excuses).startsWith("none");
+    }
+
     @Test
     void forAHostWithItsOwnSourceAndTargetSnapshotAndCommitAreThePauses() throws Exception {
         TestTables own = new TestTables(directory.resolve("own"));
@@ -220,6 +243,7 @@ class PausedHostTest {
     }
 
     private void open(TableName table) throws IOException {
+        beforeOpen.run();
         if (failingOpens.getAndUpdate(count -> Math.max(0, count - 1)) > 0) {
             throw new IOException("port in use");
         }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens tables again that a job has closed and the host has failed to open. Has threads only while there are such tables.
  *
- * <p>A table that stays closed is a pause of the job that has closed it, and so is each try.
+ * <p>A table that stays closed is one pause of the job that has closed it first. A try is no pause of its own: tries go on for days,
+ * and would renew the grace of liveness checks for as long.
  *
  * <p>A job {@linkplain #suspend suspends} the tries for a table before it calls the host for it. The host is never called under the lock of
  * this object. Safe for use by many threads.
@@ -69,17 +70,17 @@ final class Reopening implements ClosedTables {
         final TableName table;
         final String reason;
         final DirectoryTables.TableAction preparation;
-        final JobPauses job = JobPauses.current();
-        final Pauses.Pause untilOpen = job.begin();
+        final Pauses.Pause untilOpen;
         long pauseNanos = FIRST_PAUSE.toNanos();
         long dueNanos = System.nanoTime() + pauseNanos;
         boolean hasThread;
         long tries;
 
-        Closed(TableName table, String reason, DirectoryTables.TableAction preparation) {
+        Closed(TableName table, String reason, DirectoryTables.TableAction preparation, Pauses.Pause untilOpen) {
             this.table = table;
             this.reason = reason;
             this.preparation = preparation;
+            this.untilOpen = untilOpen;
         }
     }
 
@@ -103,13 +104,15 @@ final class Reopening implements ClosedTables {
         String reason = "a " + job + " has closed table " + table + ", and it could not be opened again";
         LOG.error("The node keeps trying to open a table: {}", reason, failure);
         synchronized (this) {
-            endPause(closed.put(table, new Closed(table, reason, preparation)));
+            Closed before = closed.get(table);
+            Pauses.Pause untilOpen = before == null ? JobPauses.current().begin() : before.untilOpen;
+            closed.put(table, new Closed(table, reason, preparation, untilOpen));
             startThreads();
         }
         changed();
     }
 
-    /** Ends the pause of an entry that was replaced or removed. Returns whether there was one. */
+    /** Ends the pause of an entry that was removed. Returns whether there was one. */
     private static boolean endPause(@Nullable Closed removed) {
         if (removed != null) {
             removed.untilOpen.end();
@@ -283,11 +286,8 @@ final class Reopening implements ClosedTables {
         for (Optional<Closed> next = awaitDue(); next.isPresent(); next = awaitDue()) {
             Closed due = next.get();
             try {
-                due.job.during(() -> {
-                    due.preparation.run(due.table);
-                    openUnderLock(due);
-                    return true;
-                });
+                due.preparation.run(due.table);
+                openUnderLock(due);
             } catch (Exception | Error e) {
                 if (Long.bitCount(due.tries) == 1) { // Ever more rarely, since this may go on for days.
                     LOG.warn("Table {} is still closed after try {}", due.table, due.tries, e);
