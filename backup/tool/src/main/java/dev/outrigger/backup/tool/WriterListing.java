@@ -35,6 +35,9 @@ final class WriterListing {
     private final Set<BackupId> passed = new HashSet<>();
     private final List<InterimName> losses = new ArrayList<>();
 
+    /** The losses that have an interim record, by their sequence numbers. */
+    private final Set<Long> recorded = new HashSet<>();
+
     private WriterListing(WriterName writer) {
         this.writer = writer.encoded();
     }
@@ -42,12 +45,9 @@ final class WriterListing {
     static WriterListing read(BackupRepository repository, WriterName writer) throws IOException {
         WriterListing listing = new WriterListing(writer);
         repository.forEach((file, object) -> listing.add(file));
-        // The first name of a hold stays for a table that was gone before the loss, or after a crash.
-        Set<Long> restored = listing.losses.stream()
-                .filter(WriterListing::isRestored)
-                .map(InterimName::sequence)
-                .collect(Collectors.toSet());
-        listing.losses.removeIf(loss -> !isRestored(loss) && restored.contains(loss.sequence()));
+        // The first name of a hold stays beside a record for a table that was gone before the loss.
+        // Beside its own second name, it means another loss before the next backup.
+        listing.losses.removeIf(loss -> !isRestored(loss) && listing.recorded.contains(loss.sequence()));
         return listing;
     }
 
@@ -112,6 +112,7 @@ final class WriterListing {
             losses.add(InterimName.of(hold));
         } else if (file instanceof InterimName interim && interim.writer().equals(writer)) {
             losses.add(interim);
+            recorded.add(interim.sequence());
         }
     }
 }

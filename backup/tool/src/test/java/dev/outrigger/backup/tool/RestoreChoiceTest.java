@@ -201,13 +201,22 @@ class RestoreChoiceTest extends ChoiceTestBase {
         refused(ExitCode.NEEDS_ID, "before it was restored", "To restore auto-real");
 
         Manifest again = backup("auto-again");
-        touch("node-1~hold~000000000001"); // The node has ended while it renamed the hold.
         assertThat(restored(init())).isEqualTo("auto-again");
 
         remove(".*~hold~.*");
         touch("node-1~interim~000000000001~000000000002.json");
         backups.write(again.withStatus(ManifestStatus.DELETING));
         refused(ExitCode.NEEDS_ID, "before it was restored", "To restore auto-real");
+    }
+
+    @Test
+    void aRestoreSaysNothingAboutASecondLossBeforeTheNextBackup() throws Exception {
+        backup("auto-real");
+        touch("node-1~hold~000000000001~000000000001");
+        touch("node-1~hold~000000000001");
+        backup("auto-empty");
+
+        refused(ExitCode.NEEDS_ID, "auto-empty may be empty", "To restore auto-real");
     }
 
     @Test
