@@ -45,9 +45,23 @@ public final class Holds {
         return new Holds(repository, writer, repository.records().list(HoldName.class, HoldName.prefix(writer)));
     }
 
-    /** Adds a hold on the backups up to a sequence number. A repeated call has no further effect. */
+    /**
+     * Adds a hold on the backups up to a sequence number. A repeated call has no further effect.
+     *
+     * <p>It replaces what the restore after an earlier loss has recorded for the same number. That protects no more than the new hold, and
+     * would tell the tool that this loss is restored too.
+     */
     public static void add(BackupRepository repository, WriterName writer, long sequence) throws IOException {
         repository.records().write(new HoldName(writer.encoded(), sequence, Optional.empty()), new byte[0]);
+        Holds holds = read(repository, writer);
+        List<HoldName> restored = holds.names.stream()
+                .filter(hold -> hold.sequence() == sequence && hold.restored().isPresent())
+                .toList();
+        repository.records().remove(restored);
+        List<InterimName> records = holds.listInterimRecords().stream()
+                .filter(interim -> interim.sequence() == sequence)
+                .toList();
+        repository.records().remove(records);
     }
 
     /** Returns the sequence numbers of all holds, of which some may have expired. */

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pod loses its volume again and again. Its init container chooses among the backups, holds and records that real nodes have left. */
 @Tag("slow")
@@ -132,6 +134,28 @@ class LostVolumesTest {
         init(0);
         assertThat(file("users")).hasContent("second");
         assertThat(files(".*~hold~\\d+")).as("the hold on the dropped table").hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreDoesNotVouchForTheBackupsAfterTheNextLoss(boolean hasDroppedTable) throws Exception {
+        write("users", "real");
+        if (hasDroppedTable) {
+            write("orders", "orders");
+            runScheduled(this::awaitScheduledBackup);
+            Files.move(file("orders").getParent(), home.resolve("dropped"));
+        }
+        runScheduled(this::awaitScheduledBackup);
+        loseVolume();
+        init(0);
+        run(node -> await().until(() -> !files(".*~(hold|interim)~\\d+~.*").isEmpty()));
+
+        loseVolume();
+        write("users", "");
+        runScheduled(this::awaitScheduledBackup);
+
+        loseVolume();
+        assertThat(init(10)).contains("may be empty", "no restore has ended the hold");
     }
 
     @Test
