@@ -23,6 +23,11 @@ final class RestorableTables {
     /** Returns the verified description of each table. Fails if one is damaged, or is not that of a directory. */
     static Map<TableName, TableDescription> describe(OpenLocation at, Manifest backup, Output output)
             throws IOException {
+        if (backup.completedTables().isEmpty()) {
+            throw new ToolException(
+                    ExitCode.NOT_FOUND,
+                    "backup " + backup.id().clientId() + " has no table to restore. Use another backup");
+        }
         for (ManifestTable table : backup.completedTables()) {
             if (!Extraction.canBeDirectory(table)) {
                 throw refusal(

@@ -70,13 +70,19 @@ final class RestoreChoice {
 
     /** Adds the other backups of the writer to a failure, if that says that a backup is damaged. */
     ToolException withCandidates(Manifest backup, ToolException failure) {
-        if (failure.code() != ExitCode.DAMAGED || backup.origin().isEmpty()) {
+        return failure.code() == ExitCode.DAMAGED
+                ? withCandidates(backup.id(), backup.origin().map(BackupOrigin::writer), failure)
+                : failure;
+    }
+
+    /** Adds the other backups of the writer to a failure that rules out one of them. */
+    ToolException withCandidates(BackupId backup, Optional<WriterName> writer, ToolException failure) {
+        if (writer.isEmpty()) {
             return failure;
         }
         try {
-            WriterHistory history = WriterHistory.read(at, backup.origin().get().writer());
-            Candidates candidates =
-                    Candidates.find(at, history, Objections.read(at, history), Optional.of(backup.id()));
+            WriterHistory history = WriterHistory.read(at, writer.get());
+            Candidates candidates = Candidates.find(at, history, Objections.read(at, history), Optional.of(backup));
             return new ToolException(failure.code(), failure.getMessage() + offer(candidates), failure.getCause());
         } catch (IOException e) {
             output.note(

@@ -1,17 +1,20 @@
 package dev.outrigger.backup.tool;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
-import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Says how the command {@code restore} has ended, and where data is that was moved aside. Used once. */
 final class RestoreReport {
@@ -61,40 +64,36 @@ final class RestoreReport {
         output.fields(json -> json.field("result", "not_empty").strings("kept_tables", names(existing)));
         output.line("Nothing was restored, because the directory has tables: "
                 + Wording.names(existing, Wording.MAX_NAMES) + ".");
-        if (areEmptyDirectories(existing)) {
-            output.note("These tables are empty directories. If a script has created them, remove them, and run the"
-                    + " command again before you start the node.");
+        if (haveNoFiles(existing)) {
+            output.note("These tables have no files. If a script has created their directories, remove those, and run"
+                    + " the command again before you start the node.");
         }
         noteSetAside(Optional.empty());
     }
 
-    private boolean areEmptyDirectories(List<TableName> existing) {
+    private boolean haveNoFiles(List<TableName> existing) {
         try {
             for (TableName table : existing) {
-                if (!Restoration.isEmptyDirectory(tables.directory(table))) {
-                    return false;
+                try (Stream<Path> entries = Files.walk(tables.directory(table))) {
+                    if (entries.anyMatch(entry -> !Files.isDirectory(entry, NOFOLLOW_LINKS))) {
+                        return false;
+                    }
                 }
             }
             return true;
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             return false; // A note must not keep a node from starting.
         }
     }
 
-    /** @param backup one without tables; empty if the location has none, which the choice has said already */
-    void nothingToRestore(Optional<BackupId> backup) {
-        output.fields(json -> json.field("result", backup.isPresent() ? "no_tables" : "no_backups"));
-        backup.ifPresent(id -> {
-            output.fields(json -> json.field("backup_id", id.clientId()));
-            output.line("Nothing was restored, because backup " + id.clientId() + " has no tables.");
-        });
+    /** The choice has said it in words already. */
+    void noBackups() {
+        output.fields(json -> json.field("result", "no_backups"));
     }
 
-    void failed() {
-        if (Files.exists(UnfinishedRestore.file(tables.own()))) {
-            output.note("A restore is unfinished, so the node does not start. Run the same command again to finish it."
-                    + " To restore another backup instead, give its id and --replace, without --if-empty.");
-        }
+    /** @param unfinished says what can be done about the restore that remains, if there is one */
+    void failed(Optional<String> unfinished) {
+        unfinished.ifPresent(text -> output.note("A restore is unfinished, so the node does not start. " + text + "."));
         noteSetAside(Optional.empty());
     }
 

@@ -65,8 +65,7 @@ final class RestoreRun {
             if (unfinished.filter(this::isRequested).isPresent()) {
                 finish(unfinished.get());
             } else if (unfinished.isPresent() && !supersedes(unfinished.get())) {
-                throw node.refusal("has another restore. " + unfinished.get().describe(tables.own())
-                        + ". To restore another backup instead, add --replace and leave out --if-empty");
+                throw node.refusal("has another restore. " + describeWaysOut(unfinished.get()));
             } else if (options.ifEmpty() && !tables.tables().isEmpty()) {
                 report.hasTables();
             } else {
@@ -74,7 +73,7 @@ final class RestoreRun {
                 source.open(at -> restore(at, unfinished));
             }
         } catch (IOException | RuntimeException e) {
-            report.failed();
+            report.failed(describeUnfinished());
             throw e;
         }
     }
@@ -109,10 +108,26 @@ final class RestoreRun {
 
     /** Without --replace, only an id can take the place of a restore, and only while the directory has nothing to lose. */
     private boolean supersedes(UnfinishedRestore unfinished) throws IOException {
-        return options.replacesTables()
-                || (options.request().id().isPresent()
-                        && !unfinished.hasChangedTables()
-                        && tables.tables().isEmpty());
+        return options.replacesTables() || (options.request().id().isPresent() && hasNothingToLose(unfinished));
+    }
+
+    private boolean hasNothingToLose(UnfinishedRestore unfinished) throws IOException {
+        return !unfinished.hasChangedTables() && tables.tables().isEmpty();
+    }
+
+    /** Advises --replace only if it is needed. An init container that keeps it would replace the data at each start. */
+    private String describeWaysOut(UnfinishedRestore unfinished) throws IOException {
+        return unfinished.describe(tables.own()) + ". To restore another backup instead, give its id"
+                + (hasNothingToLose(unfinished) ? "" : ", add --replace and leave out --if-empty");
+    }
+
+    private Optional<String> describeUnfinished() {
+        try {
+            Optional<UnfinishedRestore> unfinished = UnfinishedRestore.read(tables.own());
+            return unfinished.isPresent() ? Optional.of(describeWaysOut(unfinished.get())) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(ToolException.reason(e));
+        }
     }
 
     private void requireNoTables(List<TableName> existing) {
@@ -126,8 +141,8 @@ final class RestoreRun {
         boolean hadRecord = hasRecord();
         RestoreChoice choice = new RestoreChoice(options.request(), at, output, invocation);
         Optional<Manifest> chosen = choice.choose();
-        if (chosen.isEmpty() || chosen.get().completedTables().isEmpty()) {
-            restoreNothing(chosen, hadRecord);
+        if (chosen.isEmpty()) {
+            restoreNothing(hadRecord);
             return;
         }
         Manifest backup = chosen.get();
@@ -161,20 +176,12 @@ final class RestoreRun {
         return Files.exists(UnfinishedRestore.file(tables.own()));
     }
 
-    /** A node that has had no table yet makes backups without one. Its restart must not fail for that. */
-    private void restoreNothing(Optional<Manifest> backup, boolean hadRecord) throws IOException {
+    private void restoreNothing(boolean hadRecord) {
         if (hadRecord) {
             throw new ToolException(
-                    ExitCode.NOT_FOUND,
-                    "there is no table to restore in place of the unfinished restore. Give a backup that has tables");
+                    ExitCode.NOT_FOUND, "there is no backup to restore in place of the unfinished restore");
         }
-        if (backup.isPresent() && !backup.get().tables().isEmpty()) {
-            throw new ToolException(
-                    ExitCode.NOT_FOUND,
-                    "all tables of backup " + backup.get().id().clientId()
-                            + " failed when it was made. Use another backup");
-        }
-        report.nothingToRestore(backup.map(Manifest::id));
+        report.noBackups();
     }
 
     private ToolRestore describe(Manifest backup) {
@@ -223,7 +230,7 @@ final class RestoreRun {
                 tables,
                 steps);
         if (restoration.needsStore()) {
-            source.open(at -> stageAgain(at, restoration, restore));
+            source.open(at -> stageAgain(at, restoration, unfinished));
         }
         restoration.finish();
         report.restored(restore, true);
@@ -240,18 +247,24 @@ final class RestoreRun {
         return created;
     }
 
-    private void stageAgain(OpenLocation at, Restoration restoration, ToolRestore restore) throws IOException {
-        Manifest backup = at.backup(new BackupId(restore.backup()));
-        if (!backup.timestamp().equals(restore.backupTime())) {
-            throw new ToolException(
-                    ExitCode.NOT_FOUND,
-                    "backup " + backup.id().clientId() + " is no longer the backup with which the restore began");
-        }
-        at.requireIdentity(backup);
+    private void stageAgain(OpenLocation at, Restoration restoration, UnfinishedRestore unfinished) throws IOException {
+        ToolRestore restore = unfinished.restore();
+        BackupId id = new BackupId(restore.backup());
         try {
+            Manifest backup = at.backup(id);
+            if (!backup.timestamp().equals(restore.backupTime())) {
+                throw new ToolException(
+                        ExitCode.NOT_FOUND,
+                        "backup " + id.clientId() + " is no longer the backup with which the restore began");
+            }
+            at.requireIdentity(backup);
             restoration.stage(at, backup, RestorableTables.describe(at, backup, output), output, invocation);
         } catch (ToolException e) {
-            throw new RestoreChoice(options.request(), at, output, invocation).withCandidates(backup, e);
+            if (e.code() != ExitCode.DAMAGED && e.code() != ExitCode.NOT_FOUND) {
+                throw e;
+            }
+            throw new RestoreChoice(options.request(), at, output, invocation)
+                    .withCandidates(id, unfinished.writer().map(WriterName::new), e);
         }
     }
 }

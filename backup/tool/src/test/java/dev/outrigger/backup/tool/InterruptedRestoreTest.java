@@ -3,6 +3,8 @@ package dev.outrigger.backup.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.json.JsonObject;
 import java.nio.file.Files;
@@ -110,6 +112,23 @@ class InterruptedRestoreTest extends RestoreTestBase {
 
         assertThat(run.out()).contains("the node does not start");
         assertBlocked();
+    }
+
+    @Test
+    void ifItsBackupWasDeletedTheErrorOffersAnotherWithoutReplace() throws Exception {
+        backUp("b1", "orders");
+        Manifest deleted = backUp("b2", "orders");
+        killAt("complete orders"::equals, NEWEST);
+        backups.write(deleted.withStatus(ManifestStatus.DELETING));
+
+        Run run = restore(NEWEST).failed(ExitCode.NOT_FOUND, "b2 was deleted", "To restore b1", NEWEST + " b1\n");
+
+        assertThat(run.out())
+                .contains("by deleting " + data(".outrigger/tool-restore"), "give its id.")
+                .doesNotContain("--replace");
+        assertBlocked();
+        restore(NEWEST + " b1").succeeded();
+        assertThat(data("orders/a.txt")).hasContent("b1");
     }
 
     @Test

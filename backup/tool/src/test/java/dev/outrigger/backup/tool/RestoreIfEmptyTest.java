@@ -73,11 +73,12 @@ class RestoreIfEmptyTest extends RestoreTestBase {
         assertThat(data(file)).exists();
     }
 
-    @Test
-    void anEmptyDirectoryThatCountsAsATableIsPointedOut() throws Exception {
-        Files.createDirectories(data("orders"));
+    @ParameterizedTest
+    @CsvSource({"orders, --if-empty", "orders/wal, --if-empty", "wal, --if-empty --one-table"})
+    void emptyDirectoriesThatCountAsATableArePointedOut(String directory, String options) throws Exception {
+        Files.createDirectories(data(directory));
 
-        assertThat(restore("--writer node-1 --if-empty").succeeded().out()).contains("are empty directories");
+        assertThat(restore("--writer node-1 " + options).succeeded().out()).contains("If a script has created");
     }
 
     @ParameterizedTest

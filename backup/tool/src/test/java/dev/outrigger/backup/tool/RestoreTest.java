@@ -217,12 +217,12 @@ class RestoreTest extends RestoreTestBase {
     }
 
     @Test
-    void aBackupWithoutTablesSucceedsUnlessTheyHaveFailed() throws Exception {
+    void aBackupWithoutTablesDoesNotLetTheNodeStartEmpty() throws Exception {
         backUp("empty");
         backups.backup("failed", ManifestTable.failed(new TableName("orders"), "no snapshot"));
 
-        assertThat(restore("empty --json").succeeded().json().string("result")).isEqualTo("no_tables");
-        restore("failed").failed(ExitCode.NOT_FOUND, "all tables of backup failed");
+        restore("empty --if-any-backup").failed(ExitCode.NOT_FOUND, "backup empty has no table");
+        restore("failed").failed(ExitCode.NOT_FOUND, "backup failed has no table");
     }
 
     @Test
