@@ -34,6 +34,7 @@ import dev.outrigger.backup.internal.node.ClosedTablesCheck;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.node.KeysCheck;
 import dev.outrigger.backup.internal.node.LocationCheck;
+import dev.outrigger.backup.internal.node.SingleNode;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobs;
@@ -190,7 +191,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.search = new ReplacementSearch(
                 services.replacement(), services.backup(), services.repositories(), settings::isOnlyRead);
 
-        this.replacementCheck = new ReplacementCheck(search::note);
+        this.replacementCheck = new ReplacementCheck(search);
         this.locationCheck = newLocationCheck(settings);
         this.upkeepCheck =
                 new UpkeepCheck(services, maintenance, topology.tableWriter(), settings.writableRoots(), () -> started);
@@ -411,6 +412,9 @@ public final class Backups implements Extension, AutoCloseable {
             queue.start();
             started = true;
             jobsGate.open();
+            if (startedByHost && topology instanceof SingleNode) {
+                search.startIfDue(); // The next check is seconds away. A member must first meet the others.
+            }
         }
     }
 

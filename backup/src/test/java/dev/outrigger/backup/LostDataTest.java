@@ -1,13 +1,19 @@
 package dev.outrigger.backup;
 
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
+import static dev.outrigger.backup.TestNode.jobIdOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
@@ -22,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +41,8 @@ class LostDataTest {
 
     private static final UnaryOperator<BackupsBuilder> WAITING =
             builder -> builder.settings(Settings.of(Map.of("backup-wait-for-restore", "true")));
+
+    private static final ObjectName MANIFEST = new BackupNames(new BackupId("real")).manifest();
 
     @TempDir
     Path directory;
@@ -210,6 +219,71 @@ class LostDataTest {
         assertThat(waits()).isTrue();
     }
 
+    @Test
+    void aDamagedBackupCounts() throws Exception {
+        node.store().delete(new ObjectName("shard-0-users-real.tar.zst"));
+        node.await(jobIdOf(node.post("/backups/real/verify", "{\"location\":\"" + TEST_LOCATION + "\"}")), "completed");
+        startOnANewDisk();
+        awaitDegraded();
+        assertThat(waits()).isTrue();
+        assertThat(host.note()).contains("If node-1 has lost its tables, choose a backup");
+    }
+
+    @Test
+    void aBackupWhoseManifestTheStoreDoesNotReturnCounts() throws Exception {
+        host.settings = builder -> builder;
+        node.store().setHook(StoreHooks.unreadable(MANIFEST.value(), MemoryStore.refusal("access denied")));
+        startOnANewDisk();
+        awaitDegraded();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node-1", "node-2"})
+    void aBackupOfTheFirstReleaseCountsForTheNodeThatHasMadeIt(String madeBy) throws Exception {
+        host.loseTheDisk();
+        String manifest = new String(node.store().read(MANIFEST, 100_000).orElseThrow(), UTF_8)
+                .replaceAll("\"(writer|sequence|rule)\": ?[^,]+,", "")
+                .replace("node-1", madeBy);
+        node.store().replace(MANIFEST, manifest.getBytes(UTF_8));
+        for (StoredObject entry : node.store().list("node-1~", "", 10)) {
+            node.store().delete(entry.name());
+        }
+        host.start();
+        host.eventually(() -> assertThat(host.note()).contains("a node of the first release, restore its backup real"));
+        assertThat(isDegraded()).isEqualTo(madeBy.equals("node-1"));
+        host.eventually(() -> assertThat(waits()).isEqualTo(madeBy.equals("node-1")));
+    }
+
+    @Test
+    void theRestoreOfAPartialBackupDoesNotEndTheWait() throws Exception {
+        host.tableThatCannotClose = "orders";
+        assertThat(host.requestBackup("some", "\"rule\":\"default\"")).contains("\"status\":\"partial\"");
+        host.tableThatCannotClose = "";
+        startOnANewDisk();
+        awaitDegraded();
+        host.restore("some", "");
+        assertThat(waits()).isTrue();
+        host.restore("real", "");
+        assertThat(waits()).isFalse();
+    }
+
+    @Test
+    void aBackupOfOneTableDoesNotEndTheWaitBeforeTheSearchEither() throws Exception {
+        host.requestBackup("users", "\"table_names\":[\"users\"]");
+        startOnANewDisk();
+        host.restore("users", "");
+        assertThat(waits()).isTrue();
+    }
+
+    @Test
+    void aHostThatStartsTheJobsItselfSearchesAtOnce() throws Exception {
+        host.settings = BackupsBuilder::startedByHost;
+        startOnANewDisk();
+        assertThat(check("backup-replacement").details().toString()).contains(TEST_LOCATION + " is being searched");
+        node.backups.start();
+        Awaitility.await().until(this::isDegraded);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void backupsThatCannotBeReadKeepTheNodeWaitingWithOrWithoutAHold(boolean isHeld) throws Exception {
@@ -218,7 +292,8 @@ class LostDataTest {
             node.store().setHook(StoreHooks.failing(MemoryStore.Operation.REPLACE, "~hold~000000000001"));
         }
         startOnANewDisk();
-        host.eventually(() -> assertThat(reason()).contains(isHeld ? "signing key" : "cannot read"));
+        host.eventually(() -> assertThat(reason()).contains("signing key"));
+        assertThat(isDegraded()).isTrue();
         assertThat(waits()).isTrue();
     }
 

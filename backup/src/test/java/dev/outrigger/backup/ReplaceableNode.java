@@ -37,6 +37,7 @@ final class ReplaceableNode implements AutoCloseable {
     UnaryOperator<BackupsBuilder> settings = builder -> builder;
     BackupPolicy policy = BackupPolicy.at(TEST_LOCATION).keepLast(1);
     boolean wrapsTables;
+    String tableThatCannotClose = "";
 
     private DirectoryTables tables;
 
@@ -70,7 +71,13 @@ final class ReplaceableNode implements AutoCloseable {
 
     void openTables() throws IOException {
         node.clock.advance(Duration.ofSeconds(1));
-        tables = DirectoryTables.builder(data, table -> {}, table -> {}).open();
+        tables = DirectoryTables.builder(data, this::closeTable, table -> {}).open();
+    }
+
+    private void closeTable(TableName table) throws IOException {
+        if (table.value().equals(tableThatCannotClose)) {
+            throw new IOException("busy");
+        }
     }
 
     void start() throws IOException {

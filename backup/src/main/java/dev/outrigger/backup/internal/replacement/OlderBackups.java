@@ -8,8 +8,10 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -35,9 +37,12 @@ import java.util.stream.Stream;
  *     If that backup has only some tables, also the last that has the others
  * @param unreadable the number of backups whose manifest is damaged, or signed with another key
  * @param complete whether the store has returned all manifests
- * @param hasOwn whether the writer of this node has made some of them
+ * @param hasOwn whether the writer of this node has made older backups, even if none of them can be restored now
  */
 record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete, boolean hasOwn) {
+
+    /** Stands for a location that has backups of the own writer, but cannot be listed. */
+    static final OlderBackups UNLISTED_OWN = new OlderBackups(List.of(), 0, false, true);
 
     private static final Comparator<BackupEntry> BETTER = Comparator.comparing(
                     (BackupEntry backup) -> backup.status() == EntryStatus.COMPLETED)
@@ -52,11 +57,17 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
                             : backup.tables().size())
             .thenComparing(BETTER);
 
-    /** Reads the holds of a writer. */
-    @FunctionalInterface
-    interface HoldReader {
+    /** Reads what the list of backups does not tell. */
+    interface Records {
 
+        /** Returns the sequence numbers of the holds of any writer that have not expired. */
         NavigableSet<Long> holds(WriterName writer) throws IOException;
+
+        /** Tells whether a backup names the id of this node. Those of the first release have no writer. */
+        boolean namesThisNode(BackupId backup) throws IOException;
+
+        /** Tells whether the writer of this node has had backups here, without reading a manifest. */
+        boolean hadOwnBackups() throws IOException;
     }
 
     /** The backups of which only the best is named. */
@@ -68,7 +79,7 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
             Location location,
             BackupContext context,
             Instant since,
-            HoldReader reader)
+            Records records)
             throws IOException, RejectedRequestException {
         Map<Series, BackupEntry> best = new HashMap<>();
         Map<Series, BackupEntry> widest = new HashMap<>();
@@ -76,24 +87,30 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
         Set<Series> older = new HashSet<>();
         int unreadable = 0;
         boolean complete = true;
+        boolean hasOwn = false;
         Optional<String> cursor = Optional.empty();
         do {
             BackupPage page = catalog.list(location, BackupCatalog.MAX_LIMIT, cursor);
             for (BackupEntry backup : page.backups()) {
                 unreadable += backup.status() == EntryStatus.CORRUPT ? 1 : 0;
-                if (!isRestorable(backup, context)) {
+                if (!backup.product().map(Product::name).equals(Optional.of(context.product().name()))) {
                     continue;
                 }
-                Optional<WriterName> writer = ReplacementNote.writer(backup);
+                Optional<WriterName> writer = writer(backup, context, records);
                 if (writer.isPresent() && !holds.containsKey(writer.get())) {
-                    holds.put(writer.get(), reader.holds(writer.get()));
+                    holds.put(writer.get(), records.holds(writer.get()));
                 }
                 NavigableSet<Long> held = writer.map(holds::get).orElse(Collections.emptyNavigableSet());
                 Series series = new Series(writer, backup.origin().map(origin -> held.ceiling(origin.sequence())));
                 boolean isOwn = writer.equals(Optional.of(context.writer()));
                 boolean isEarlier = ReplacementNote.time(backup).isBefore(since);
                 // Where the location cannot be written, the own backups have no hold.
-                boolean isOlder = (isOwn && !held.isEmpty()) ? series.hold().isPresent() : isEarlier;
+                boolean isHoldKnown = isOwn && !held.isEmpty() && backup.origin().isPresent();
+                boolean isOlder = isHoldKnown ? series.hold().isPresent() : isEarlier;
+                hasOwn |= isOwn && isOlder;
+                if (backup.status() == EntryStatus.DAMAGED) {
+                    continue;
+                }
                 if (isOlder) {
                     older.add(series);
                 }
@@ -106,35 +123,43 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
             cursor = page.next();
         } while (cursor.isPresent());
         best.keySet().retainAll(older);
+        // A manifest that was not read does not tell its writer.
+        hasOwn = hasOwn || ((unreadable > 0 || !complete) && records.hadOwnBackups());
+        return new OlderBackups(named(best, widest), unreadable, complete, hasOwn);
+    }
+
+    /** Returns the best backups, and the widest of each series if that has more tables. */
+    private static List<BackupEntry> named(Map<Series, BackupEntry> best, Map<Series, BackupEntry> widest) {
         widest.entrySet()
                 .removeIf(wide -> !best.containsKey(wide.getKey())
                         || Set.copyOf(best.get(wide.getKey()).tables())
                                 .containsAll(wide.getValue().tables()));
-        // An unreadable manifest does not tell its writer, but a hold shows that this one had backups.
-        boolean hasOwn = older.stream().anyMatch(series -> series.writer().equals(Optional.of(context.writer())))
-                || (unreadable > 0 && !reader.holds(context.writer()).isEmpty());
-        return new OlderBackups(
-                Stream.concat(best.values().stream(), widest.values().stream()).toList(), unreadable, complete, hasOwn);
+        return Stream.concat(best.values().stream(), widest.values().stream()).toList();
     }
 
-    private static boolean isRestorable(BackupEntry backup, BackupContext context) {
-        return (backup.status() == EntryStatus.COMPLETED || backup.status() == EntryStatus.PARTIAL)
-                && backup.product()
-                        .map(Product::name)
-                        .equals(Optional.of(context.product().name()));
+    private static Optional<WriterName> writer(BackupEntry backup, BackupContext context, Records records)
+            throws IOException {
+        return backup.origin().isEmpty() && records.namesThisNode(backup.id())
+                ? Optional.of(context.writer())
+                : ReplacementNote.writer(backup);
     }
 
     /** Tells whether there certainly are none. */
     boolean isNone() {
-        return complete && backups.isEmpty() && unreadable == 0;
+        return complete && backups.isEmpty() && unreadable == 0 && !hasOwn;
     }
 
-    /** Tells whether a backup was made by hand, and lacks a table that one of these backups of its writer has. */
+    /** Tells whether a backup is partial or was made by hand. Any other has all tables that its node had. */
+    static boolean mayLackTables(Manifest backup) {
+        return backup.status() == ManifestStatus.PARTIAL
+                || backup.origin().flatMap(BackupOrigin::rule).isEmpty();
+    }
+
+    /** Tells whether a backup lacks a table that one of these backups of its writer has. */
     boolean hasMoreTablesThan(Manifest backup) {
         Set<TableName> tables =
                 backup.completedTables().stream().map(ManifestTable::name).collect(Collectors.toSet());
-        return backup.origin().flatMap(BackupOrigin::rule).isEmpty()
-                && backups.stream()
+        return backups.stream()
                         .filter(named -> ReplacementNote.writer(named)
                                 .equals(backup.origin().map(BackupOrigin::writer)))
                         .anyMatch(named -> !tables.containsAll(named.tables()));

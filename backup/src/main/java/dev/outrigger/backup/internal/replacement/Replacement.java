@@ -12,7 +12,6 @@ import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.retention.Holds;
-import dev.outrigger.backup.internal.retention.WriterBackup;
 import dev.outrigger.backup.internal.retention.WriterBackups;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -26,10 +25,8 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 /**
  * Places and releases the {@linkplain HoldName holds} of a node that has started with a new state directory, and decides when its note ends.
@@ -128,23 +125,7 @@ public final class Replacement {
     OlderBackups find(BackupRepository repository, ReplacementState state)
             throws IOException, RejectedRequestException {
         return OlderBackups.find(
-                catalog, repository.location(), context, state.since(), of -> activeHolds(repository, of));
-    }
-
-    /** Returns the sequence numbers of the holds of any writer that have not expired. */
-    private NavigableSet<Long> activeHolds(BackupRepository repository, WriterName of) throws IOException {
-        Holds holds = Holds.read(repository, of);
-        if (!holds.mayHaveExpired()) {
-            return holds.sequences();
-        }
-        try {
-            List<WriterBackup> backups = new WriterBackups(context, repository, of).read();
-            return backups.stream()
-                    .flatMap(backup -> backup.hold().stream())
-                    .collect(Collectors.toCollection(TreeSet::new));
-        } catch (BadManifestException e) {
-            return holds.sequences();
-        }
+                catalog, repository.location(), context, state.since(), new StoredRecords(repository, context, state));
     }
 
     /** Places the hold at a location, unless that is done. */
@@ -279,11 +260,7 @@ public final class Replacement {
             NavigableSet<Long> holds = Holds.read(repository, writer).sequences();
             Optional<Manifest> backup =
                     since.isEmpty() && holds.isEmpty() ? Optional.empty() : wholeBackup(restored, repository);
-            if (backup.isEmpty()
-                    || (since.isPresent()
-                            && found(restored.location())
-                                    .filter(older -> older.hasMoreTablesThan(backup.get()))
-                                    .isPresent())) {
+            if (backup.isEmpty() || lacksTables(repository, backup.get())) {
                 return;
             }
             isHeld = recordInOwnHold(repository, backup.get(), restored.tables());
@@ -306,12 +283,18 @@ public final class Replacement {
     /** Records the restore of all tables of a backup as {@link #settle} does, and returns whether it has a hold that may expire now. */
     boolean recordIfHeld(BackupRepository repository, Manifest backup, Set<TableName> tables)
             throws IOException, RejectedRequestException {
+        return !lacksTables(repository, backup) && recordInOwnHold(repository, backup, tables);
+    }
+
+    /** Lists the location only if it must, since a large one takes long. */
+    private boolean lacksTables(BackupRepository repository, Manifest backup)
+            throws IOException, RejectedRequestException {
         Optional<ReplacementState> state = state();
-        // Only a backup without a rule can lack tables, and a large location takes long to list.
-        boolean lacksTables = state.isPresent()
-                && backup.origin().flatMap(BackupOrigin::rule).isEmpty()
-                && find(repository, state.get()).hasMoreTablesThan(backup);
-        return !lacksTables && recordInOwnHold(repository, backup, tables);
+        if (state.isEmpty() || !OlderBackups.mayLackTables(backup)) {
+            return false;
+        }
+        Optional<OlderBackups> known = found(repository.location());
+        return (known.isPresent() ? known.get() : find(repository, state.get())).hasMoreTablesThan(backup);
     }
 
     /** Returns false if the backup is that of another writer, or has no hold. */

@@ -3,8 +3,7 @@ package dev.outrigger.backup.internal.replacement;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.WatchedCheck;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.List;
 
 /**
  * The check {@code backup-replacement}: fails while the note names backups of the node's own writer. Those of other writers do not count,
@@ -17,15 +16,15 @@ public final class ReplacementCheck implements WatchedCheck {
     /** Not critical, since the tables may have outlasted the state directory. */
     public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
 
-    private final Supplier<Optional<ReplacementNote>> note;
+    private final ReplacementSearch search;
 
     private volatile Runnable onChange = () -> {};
 
     /** Guarded by this. */
     private boolean failed;
 
-    public ReplacementCheck(Supplier<Optional<ReplacementNote>> note) {
-        this.note = note;
+    public ReplacementCheck(ReplacementSearch search) {
+        this.search = search;
     }
 
     @Override
@@ -35,7 +34,7 @@ public final class ReplacementCheck implements WatchedCheck {
 
     /** Called when the note may have changed. */
     public synchronized void update() {
-        boolean fails = note.get().flatMap(ReplacementNote::own).isPresent();
+        boolean fails = search.note().flatMap(ReplacementNote::own).isPresent();
         if (fails != failed) {
             failed = fails;
             onChange.run();
@@ -44,9 +43,14 @@ public final class ReplacementCheck implements WatchedCheck {
 
     @Override
     public HealthResult check() {
-        return note.get()
+        // No failure, since each first start begins so. The check of the locations reports a store that does not answer.
+        List<String> unsearched = search.unsearched();
+        HealthResult passing = unsearched.isEmpty()
+                ? HealthResult.healthy()
+                : HealthResult.healthy().withDetail("notes", String.join("; ", unsearched));
+        return search.note()
                 .filter(found -> found.own().isPresent())
                 .map(found -> HealthResult.unhealthy(found.cause()).withAction(found.remedy()))
-                .orElse(HealthResult.healthy());
+                .orElse(passing);
     }
 }

@@ -37,6 +37,9 @@ public record ReplacementNote(
 
     private static final int MAX_BACKUPS = 5;
 
+    private static final String CHOOSE =
+            "choose a backup from the list, which marks those that are damaged or cannot be read, and restore it";
+
     /** Returns empty if nothing was found. */
     static Optional<ReplacementNote> of(
             Instant since, WriterName own, List<OlderBackups> found, String dismissRequest) {
@@ -60,7 +63,7 @@ public record ReplacementNote(
         int unreadable = found.stream().mapToInt(OlderBackups::unreadable).sum();
         long more = writers(all) - writers(shown);
         boolean hasOwn = found.stream().anyMatch(OlderBackups::hasOwn);
-        return all.isEmpty() && unreadable == 0
+        return all.isEmpty() && unreadable == 0 && !hasOwn
                 ? Optional.empty()
                 : Optional.of(new ReplacementNote(
                         since, shown, more, unreadable, hasOwn ? Optional.of(own) : Optional.empty(), dismissRequest));
@@ -97,9 +100,8 @@ public record ReplacementNote(
     String remedy() {
         List<BackupEntry> ofOwn =
                 backups.stream().filter(backup -> writer(backup).equals(own)).toList();
-        String restore = ofOwn.isEmpty()
-                ? "give the node the signing key of these backups, and restore one"
-                : "restore its backup " + describe(ofOwn);
+        String withoutOne = unreadable > 0 ? "give the node the signing key of these backups, and restore one" : CHOOSE;
+        String restore = ofOwn.isEmpty() ? withoutOne : "restore its backup " + describe(ofOwn);
         return "If data is missing, " + restore + ". Otherwise dismiss the notice with " + dismissRequest;
     }
 
@@ -112,6 +114,8 @@ public record ReplacementNote(
                         LinkedHashMap::new,
                         Collectors.toList()));
         byWriter.forEach((writer, its) -> text.add(condition(writer) + ", restore its backup " + describe(its) + "."));
+        own.filter(writer -> unreadable == 0 && !byWriter.containsKey(writer.value()))
+                .ifPresent(writer -> text.add(condition(writer.value()) + ", " + CHOOSE + "."));
         if (backups.size() > 1) {
             text.add("Compare their sizes: a backup that was made after an earlier disk loss may be empty.");
         }

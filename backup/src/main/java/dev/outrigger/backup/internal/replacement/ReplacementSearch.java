@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -79,16 +78,16 @@ public final class ReplacementSearch {
                         context.writer(),
                         searches.stream()
                                 .filter(search -> !state.clear().contains(search.location))
-                                .flatMap(search -> replacement.found(search.location).stream())
+                                .flatMap(search -> search.result().stream())
                                 .toList(),
                         context.dismissRequest()));
     }
 
     /** Says for each location that may have backups of the own writer why that is not known yet. */
     List<String> unsearched() {
-        Set<Location> clear = replacement.state().map(ReplacementState::clear).orElse(Set.of());
+        Optional<ReplacementState> state = replacement.stateOfNote();
         return searches.stream()
-                .filter(search -> !clear.contains(search.location))
+                .filter(search -> state.isPresent() && !state.get().clear().contains(search.location))
                 .flatMap(search -> search.doubt.map(why -> search.location + " " + why).stream())
                 .toList();
     }
@@ -173,6 +172,9 @@ public final class ReplacementSearch {
         /** Why the location may have older backups of the own writer, as the rest of a sentence about it. */
         private volatile Optional<String> doubt = Optional.of("is being searched");
 
+        /** Whether a listing has failed although the own writer is known to have had backups here. */
+        private volatile boolean hasUnlistedOwn;
+
         private volatile long nextRun = now();
         private long nextListing = nextRun;
         private long backoff = POLL.toNanos();
@@ -188,6 +190,12 @@ public final class ReplacementSearch {
                     .stateOfNote()
                     .filter(state -> !state.clear().contains(location)
                             || (replacement.found(location).isEmpty() && state.mayFill(location)));
+        }
+
+        private Optional<OlderBackups> result() {
+            return replacement
+                    .found(location)
+                    .or(() -> Optional.of(OlderBackups.UNLISTED_OWN).filter(any -> hasUnlistedOwn));
         }
 
         @Override
@@ -232,17 +240,11 @@ public final class ReplacementSearch {
                 if (state.isEmpty()) {
                     return;
                 }
-                OlderBackups older = replacement.find(repository, state.get());
+                OlderBackups older = find(repository, state.get());
                 boolean isHeld = state.get().held().contains(location);
-                // Only a hold tells that a backup which cannot be read is one of the own writer.
-                boolean isKnown = (older.complete() && (isHeld || (onlyRead && older.unreadable() == 0)))
-                        || repository.index().entries(context.writer()).isEmpty();
                 replacement.found(location, older);
                 replacement.searched(location, older.isNone() && (onlyRead || isHeld));
-                doubt = isKnown
-                        ? Optional.empty()
-                        : Optional.of(
-                                "has backups of this node's writer that it cannot read or cannot protect with a hold");
+                doubt = Optional.empty();
             }
             replacement.changed();
             replacement.endIfRestored();
@@ -251,6 +253,17 @@ public final class ReplacementSearch {
                             .ifPresentOrElse(
                                     headline -> LOG.warn("{}. {}", headline, note.message()),
                                     () -> LOG.info("{}", note.message())));
+        }
+
+        private OlderBackups find(BackupRepository repository, ReplacementState state)
+                throws IOException, RejectedRequestException {
+            try {
+                return replacement.find(repository, state);
+            } catch (IOException e) {
+                // Only the manifests may be out of reach, which the check of the locations does not notice.
+                hasUnlistedOwn = hasUnlistedOwn || new StoredRecords(repository, context, state).hadOwnBackups();
+                throw e;
+            }
         }
 
         /** A node that may only read needs the note too. No backup begins without the hold. */

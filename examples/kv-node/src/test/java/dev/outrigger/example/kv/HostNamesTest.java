@@ -8,6 +8,7 @@ import dev.outrigger.backup.Backups;
 import dev.outrigger.cluster.ConnectivityProbe;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -71,7 +72,7 @@ class HostNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"backup-latest", "backup-locations"})
+    @ValueSource(strings = {"backup-latest", "backup-locations", "backup-replacement"})
     void theHostKeepsItsCheck(String name) {
         builder.install(backups).check(name, CheckOptions.readiness().nonCritical(), HostNamesTest::ofTheHost);
         try (CapturedLog log = new CapturedLog();
@@ -90,6 +91,21 @@ class HostNamesTest {
                     .asString()
                     .contains("The host has a check named " + name + ", so that of the library is named outrigger-"
                             + name);
+        }
+    }
+
+    @Test
+    void theHostKeepsItsGate() throws IOException {
+        backups.close();
+        backups = new NotesHost(directory)
+                .backups()
+                .root("file://" + directory.resolve("backups"))
+                .waitForRestore()
+                .open();
+        builder.install(backups).gate(ReadinessGate.opened("backup-wait-for-restore"));
+        try (OpsSidecar sidecar = builder.start()) {
+            await().until(() -> client(sidecar).get("/ready").statusCode() == 200);
+            assertThat(client(sidecar).get("/api/v1/status").body()).contains("outrigger-backup-wait-for-restore");
         }
     }
 
