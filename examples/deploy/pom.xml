@@ -13,7 +13,7 @@
     <artifactId>outrigger-example-deploy</artifactId>
 
     <name>Outrigger Example: deployment files</name>
-    <description>Holds the files for Kubernetes and Envoy against their published models, and follows the tutorials</description>
+    <description>Holds the files for Kubernetes and Envoy against their published models and an API server, and follows the tutorials</description>
 
     <dependencies>
         <dependency>

@@ -38,21 +38,26 @@ final class ControlPlane implements AutoCloseable {
         String token = UUID.randomUUID().toString();
         Files.writeString(directory.resolve("tokens.csv"), token + ",test,test,system:masters\n");
         Files.writeString(directory.resolve("kubeconfig"), KUBECONFIG.formatted(port, token));
-        assertThat(Running.toEnd(command("openssl genrsa -out accounts.key 2048"), "").code()).isZero();
+        assertThat(Running.toEnd(command("openssl genrsa -out accounts.key 2048"), "")
+                        .code())
+                .isZero();
 
         String clients = "http://127.0.0.1:" + FreePorts.next();
         String peers = "http://127.0.0.1:" + FreePorts.next();
-        serve("etcd --listen-client-urls=%1$s --advertise-client-urls=%1$s --listen-peer-urls=%2$s".formatted(clients, peers)
+        serve("etcd --listen-client-urls=%1$s --advertise-client-urls=%1$s --listen-peer-urls=%2$s"
+                        .formatted(clients, peers)
                 + " --initial-advertise-peer-urls=%1$s --initial-cluster=default=%1$s".formatted(peers));
         // The reconciler of endpoints refuses to advertise loopback.
-        Running api = serve("kube-apiserver --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --endpoint-reconciler-type=none"
-                + " --secure-port=" + port + " --etcd-servers=" + clients
-                + " --cert-dir=. --token-auth-file=tokens.csv --authorization-mode=RBAC --service-cluster-ip-range=10.0.0.0/24"
-                + " --service-account-issuer=https://127.0.0.1 --service-account-key-file=accounts.key"
-                + " --service-account-signing-key-file=accounts.key");
-        await().untilAsserted(() -> assertThat(tryKubectl("get --raw /readyz", "").output())
-                .as(api::output)
-                .isEqualTo("ok"));
+        Running api = serve(
+                "kube-apiserver --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --endpoint-reconciler-type=none"
+                        + " --secure-port=" + port + " --etcd-servers=" + clients
+                        + " --cert-dir=. --token-auth-file=tokens.csv --authorization-mode=RBAC --service-cluster-ip-range=10.0.0.0/24"
+                        + " --service-account-issuer=https://127.0.0.1 --service-account-key-file=accounts.key"
+                        + " --service-account-signing-key-file=accounts.key");
+        await().untilAsserted(
+                        () -> assertThat(tryKubectl("get --raw /readyz", "").output())
+                                .as(api::output)
+                                .isEqualTo("ok"));
         serve("kube-controller-manager --kubeconfig=kubeconfig --secure-port=0 --leader-elect=false"
                 + " --controllers=statefulset,serviceaccount,pvc-protection");
     }
@@ -64,7 +69,9 @@ final class ControlPlane implements AutoCloseable {
 
     String kubectl(String arguments, String input) {
         Running.Outcome outcome = tryKubectl(arguments, input);
-        assertThat(outcome.code()).as("kubectl %s%n%s", arguments, outcome.output()).isZero();
+        assertThat(outcome.code())
+                .as("kubectl %s%n%s", arguments, outcome.output())
+                .isZero();
         return outcome.output();
     }
 

@@ -26,7 +26,10 @@ record Deployment(Path directory, Tutorial tutorial, SeaweedFsServer store) impl
         // The user of the pods must get through to their files.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
         Tutorial tutorial = Tutorial.begin(KubernetesTutorialTest.PAGE, directory.resolve("project"));
-        return new Deployment(directory, tutorial, SeaweedFsServer.start(Files.createDirectory(directory.resolve("store")), Map.of()));
+        return new Deployment(
+                directory,
+                tutorial,
+                SeaweedFsServer.start(Files.createDirectory(directory.resolve("store")), Map.of()));
     }
 
     /** Builds the program without trying it, follows the steps up to the manifest, and creates the bucket. */
@@ -39,17 +42,24 @@ record Deployment(Path directory, Tutorial tutorial, SeaweedFsServer store) impl
 
     /** Sends a request without a body for a path in the bucket. It must succeed. */
     void request(String method, String path) {
-        String command = "curl --silent --show-error --fail --noproxy * --request %s --aws-sigv4 aws:amz:us-east-1:s3 --user %s:%s"
-                + " --header x-amz-content-sha256:UNSIGNED-PAYLOAD %s/my-bucket%s";
-        String[] words = command.formatted(method, S3Proxy.ACCESS_KEY, S3Proxy.SECRET_KEY, store.endpoint(), path).split(" ", -1);
+        String command =
+                "curl --silent --show-error --fail --noproxy * --request %s --aws-sigv4 aws:amz:us-east-1:s3 --user %s:%s"
+                        + " --header x-amz-content-sha256:UNSIGNED-PAYLOAD %s/my-bucket%s";
+        String[] words = command.formatted(method, S3Proxy.ACCESS_KEY, S3Proxy.SECRET_KEY, store.endpoint(), path)
+                .split(" ", -1);
         assertThat(Running.toEnd(List.of(words), "")).isEqualTo(new Running.Outcome(0, ""));
     }
 
     /** Returns a pod of the StatefulSet with an empty volume. Each number has backups of its own. */
     PodProcesses pod(int number) throws IOException {
-        StatefulSet pods = (StatefulSet) Manifests.parse(Files.readString(tutorial.directory().resolve("my-node.yaml"))).get(0);
+        StatefulSet pods = (StatefulSet)
+                Manifests.parse(Files.readString(tutorial.directory().resolve("my-node.yaml")))
+                        .get(0);
         String name = pods.getMetadata().getName() + "-" + number;
-        PodFiles files = PodFiles.create(directory.resolve(name), tutorial.directory(), pods.getSpec().getTemplate().getSpec());
+        PodFiles files = PodFiles.create(
+                directory.resolve(name),
+                tutorial.directory(),
+                pods.getSpec().getTemplate().getSpec());
         return new PodProcesses(name, pods.getSpec().getTemplate().getSpec(), files, credentials(), FreePorts.next());
     }
 

@@ -68,7 +68,13 @@ final class FileSteps {
                     watch(loaded.referenceType());
                 } else if (event instanceof BreakpointEvent entry) {
                     String method = entry.location().method().name();
-                    Step step = new Step(method, 1 + steps.stream().map(Step::method).filter(method::equals).count());
+                    Step step = new Step(
+                            method,
+                            1
+                                    + steps.stream()
+                                            .map(Step::method)
+                                            .filter(method::equals)
+                                            .count());
                     steps.add(step);
                     if (isLast.test(step)) {
                         process.kill();

@@ -85,7 +85,9 @@ class KilledInitContainerTest {
             assertThat(FileSteps.follow(tool, moment::equals)).as(tool::output).endsWith(moment);
 
             Map<String, Map<String, Long>> inPlace = tablesInPlace(pod, tables);
-            System.out.printf("Killed before %s, step %d of %d: %d tables%n", moment, steps.indexOf(moment) + 1, steps.size(), inPlace.size());
+            System.out.printf(
+                    "Killed before %s, step %d of %d: %d tables%n",
+                    moment, steps.indexOf(moment) + 1, steps.size(), inPlace.size());
             inPlace.forEach((table, files) -> assertThat(files).as("%s", moment).isEqualTo(whole.get(table)));
             if (!inPlace.isEmpty() && inPlace.size() < tables.size()) {
                 assertThatTheNodeDoesNotOpen(pod);
@@ -115,8 +117,10 @@ class KilledInitContainerTest {
 
     /** Selects the moment before each rename, and spreads the others evenly up to the last step. */
     private static List<Step> moments(List<Step> steps) {
-        List<Step> moments = new ArrayList<>(steps.stream().filter(step -> step.method().equals("move")).toList());
-        List<Step> others = steps.stream().filter(step -> !moments.contains(step)).toList();
+        List<Step> moments = new ArrayList<>(
+                steps.stream().filter(step -> step.method().equals("move")).toList());
+        List<Step> others =
+                steps.stream().filter(step -> !moments.contains(step)).toList();
         int missing = MOMENTS - moments.size();
         for (int i = 0; i < missing; i++) {
             moments.add(others.get((i + 1) * others.size() / missing - 1));
@@ -125,7 +129,8 @@ class KilledInitContainerTest {
         return moments.stream().sorted(Comparator.comparing(steps::indexOf)).toList();
     }
 
-    private static Map<String, Map<String, Long>> tablesInPlace(PodProcesses pod, List<String> tables) throws IOException {
+    private static Map<String, Map<String, Long>> tablesInPlace(PodProcesses pod, List<String> tables)
+            throws IOException {
         Map<String, Map<String, Long>> inPlace = new TreeMap<>();
         for (String table : tables) {
             inPlace.put(table, PodFiles.checksums(pod.files().data().resolve(table)));

@@ -88,7 +88,9 @@ class KubernetesTutorialTest {
                 await().until(() -> pod.status(container.getReadinessProbe()) == 503);
                 assertThat(pod.status(container.getLivenessProbe())).isEqualTo(200);
                 node.awaitEnd();
-                assertThat(PodFiles.checksums(pod.files().data())).as("a closed database").containsOnlyKeys("notes.db");
+                assertThat(PodFiles.checksums(pod.files().data()))
+                        .as("a closed database")
+                        .containsOnlyKeys("notes.db");
 
                 pod.loseVolume();
                 pod.start();
@@ -103,8 +105,15 @@ class KubernetesTutorialTest {
         SecretKeySelector token = scraped.getAuthorization().getCredentials();
 
         assertThat(token.getName())
-                .isEqualTo(pods.getSpec().getTemplate().getSpec().getVolumes().get(0).getSecret().getSecretName());
-        assertThat(pod.get(scraped.getPath(), token.getKey())).contains("\njvm_memory_used_bytes{", "\noutrigger_ready 1");
+                .isEqualTo(pods.getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getVolumes()
+                        .get(0)
+                        .getSecret()
+                        .getSecretName());
+        assertThat(pod.get(scraped.getPath(), token.getKey()))
+                .contains("\njvm_memory_used_bytes{", "\noutrigger_ready 1");
         assertThat(pod.status(scraped.getPath())).isEqualTo(401);
     }
 

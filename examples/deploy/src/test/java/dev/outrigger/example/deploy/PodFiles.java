@@ -148,7 +148,8 @@ final class PodFiles {
     /** Runs a script in the project. Its placeholders stand for the paths. */
     private void run(String script, Path... paths) {
         Object[] quoted = Stream.of(paths).map(path -> "'" + path + "'").toArray();
-        Running.Outcome outcome = Running.toEnd(List.of("env", "--chdir=" + project, "sh", "-c", script.formatted(quoted)), "");
+        Running.Outcome outcome =
+                Running.toEnd(List.of("env", "--chdir=" + project, "sh", "-c", script.formatted(quoted)), "");
         assertThat(outcome.code()).as(outcome.output()).isZero();
     }
 }

@@ -79,7 +79,9 @@ final class PodProcesses implements AutoCloseable {
         assertThat(restore.code()).as(restore.output()).isZero();
         Running node = start(node(), "");
         await().failFast(() -> assertThat(node.isAlive()).as(node::output).isTrue())
-                .untilAsserted(() -> assertThat(status(node().getReadinessProbe())).as(node::output).isEqualTo(200));
+                .untilAsserted(() -> assertThat(status(node().getReadinessProbe()))
+                        .as(node::output)
+                        .isEqualTo(200));
         return node;
     }
 
@@ -94,7 +96,11 @@ final class PodProcesses implements AutoCloseable {
         List<String> command = new ArrayList<>();
         if (PodFiles.IS_ROOT) {
             String[] user = files.instruction("USER").split(":", 2);
-            command.addAll(List.of(Programs.path("setpriv"), "--reuid=" + user[0], "--regid=" + user[1], "--no-new-privs",
+            command.addAll(List.of(
+                    Programs.path("setpriv"),
+                    "--reuid=" + user[0],
+                    "--regid=" + user[1],
+                    "--no-new-privs",
                     "--groups=" + spec.getSecurityContext().getFsGroup()));
         }
         command.addAll(List.of("env", "--ignore-environment", "--chdir=" + files.workingDirectory()));
@@ -118,11 +124,15 @@ final class PodProcesses implements AutoCloseable {
     /** As in Kubernetes, a value can refer only to variables before it. */
     private Map<String, String> variables(Container container) {
         Map<String, String> variables = new HashMap<>(SERVICE_LINKS);
-        assertThat(container.getEnvFrom()).map(source -> source.getSecretRef().getName()).containsExactly("my-node-s3");
+        assertThat(container.getEnvFrom())
+                .map(source -> source.getSecretRef().getName())
+                .containsExactly("my-node-s3");
         variables.putAll(credentials);
         for (EnvVar variable : container.getEnv()) {
             if (variable.getValueFrom() == null) {
-                variables.put(variable.getName(), expand(variable.getValue(), variables).replace("0.0.0.0", ADDRESS));
+                variables.put(
+                        variable.getName(),
+                        expand(variable.getValue(), variables).replace("0.0.0.0", ADDRESS));
             } else {
                 assertThat(variable.getValueFrom().getFieldRef().getFieldPath()).isEqualTo("metadata.name");
                 variables.put(variable.getName(), name);
@@ -132,7 +142,8 @@ final class PodProcesses implements AutoCloseable {
     }
 
     private static String expand(String text, Map<String, String> variables) {
-        return REFERENCE.matcher(text)
+        return REFERENCE
+                .matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(variables.getOrDefault(found.group(1), found.group())));
     }
 
@@ -159,7 +170,15 @@ final class PodProcesses implements AutoCloseable {
     }
 
     String post(String path, String json) throws IOException {
-        return curl(path, json, "--header", authorization("operator.token"), "--header", "Content-Type: application/json", "--data", "@-");
+        return curl(
+                path,
+                json,
+                "--header",
+                authorization("operator.token"),
+                "--header",
+                "Content-Type: application/json",
+                "--data",
+                "@-");
     }
 
     void add(String note) throws IOException {

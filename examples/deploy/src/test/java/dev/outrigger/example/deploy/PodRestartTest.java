@@ -46,7 +46,9 @@ class PodRestartTest {
     void startAndBackUp() throws IOException {
         pod = deployment.pod(pods++);
         pod.start();
-        assertThat(pod.notes()).as("a new pod, whatever other pods have backed up").isEmpty();
+        assertThat(pod.notes())
+                .as("a new pod, whatever other pods have backed up")
+                .isEmpty();
         pod.add("one");
         pod.backUp("first");
     }
@@ -83,6 +85,17 @@ class PodRestartTest {
         pod.kill();
         pod.start();
         assertThat(pod.notes()).isEqualTo("one, two, three");
+    }
+
+    @Test
+    void aPodThatLosesItsVolumeBeforeItsFirstBackupStartsEmpty() throws IOException {
+        try (PodProcesses other = deployment.pod(pods++)) {
+            other.start();
+            other.loseVolume();
+
+            other.start();
+            assertThat(other.notes()).isEmpty();
+        }
     }
 
     @Test
@@ -139,16 +152,19 @@ class PodRestartTest {
         assertThatTheNodeWaits();
 
         pod.kill();
-        assertThat(pod.runInitContainer().code()).as("the empty database counts as data").isZero();
+        assertThat(pod.runInitContainer().code())
+                .as("the empty database counts as data")
+                .isZero();
         pod.start(pod.node(), "");
         assertThatTheNodeWaits();
     }
 
     private void assertThatTheNodeWaits() {
-        await().failFast(() -> pod.status(pod.node().getReadinessProbe()) == 200).untilAsserted(() -> {
-            assertThat(pod.status(pod.node().getStartupProbe())).isEqualTo(200);
-            assertThat(pod.get("/?verbose")).contains("may have lost its data");
-        });
+        await().failFast(() -> pod.status(pod.node().getReadinessProbe()) == 200)
+                .untilAsserted(() -> {
+                    assertThat(pod.status(pod.node().getStartupProbe())).isEqualTo(200);
+                    assertThat(pod.get("/?verbose")).contains("may have lost its data");
+                });
         assertThat(pod.status(pod.node().getReadinessProbe())).isEqualTo(503);
         assertThat(pod.status(pod.node().getLivenessProbe())).isEqualTo(200);
     }
@@ -158,6 +174,8 @@ class PodRestartTest {
         pod.start();
         assertThat(pod.notes()).isEqualTo(notes);
         assertThat(pod.get("/?verbose")).doesNotContain("may have lost its data");
+        await().untilAsserted(() ->
+                assertThat(pod.get("/health")).contains("\"healthy\"").doesNotContain("degraded", "unhealthy"));
     }
 
     private void assertThatTheInitContainerRefuses(String variable, String value, int code) throws IOException {

@@ -94,7 +94,8 @@ class PodSecurityTest {
     @Test
     void theCommandsOfTheTutorialCreateItsSecretsAndReplaceItsClaim() throws IOException {
         String kubectl = inRestrictedNamespace();
-        for (Map.Entry<String, String> file : Tutorial.files(KubernetesTutorialTest.PAGE).entrySet()) {
+        for (Map.Entry<String, String> file :
+                Tutorial.files(KubernetesTutorialTest.PAGE).entrySet()) {
             Files.writeString(directory.resolve(Path.of(file.getKey()).getFileName()), file.getValue());
         }
         PageCommands.of(KubernetesTutorialTest.PAGE, directory).follow(Deployment.KEYS_STEP);
@@ -136,12 +137,17 @@ class PodSecurityTest {
                 if (name.endsWith(".yaml")) {
                     found.add(Named.of(name, Files.readString(file)));
                 } else if (name.endsWith(".md")) {
-                    YAML_BLOCK.matcher(Files.readString(file)).results().forEach(block -> found.add(Named.of(name, block.group(1))));
+                    YAML_BLOCK
+                            .matcher(Files.readString(file))
+                            .results()
+                            .forEach(block -> found.add(Named.of(name, block.group(1))));
                 }
             }
         }
         found.removeIf(text -> !text.getPayload().contains("apiVersion:"));
-        assertThat(found).map(Named::getName).contains("kubernetes.md", "kubernetes.yaml", "agent-kafka.yaml", "agent-zookeeper.yaml");
+        assertThat(found)
+                .map(Named::getName)
+                .contains("kubernetes.md", "kubernetes.yaml", "agent-kafka.yaml", "agent-zookeeper.yaml");
         return found;
     }
 }
