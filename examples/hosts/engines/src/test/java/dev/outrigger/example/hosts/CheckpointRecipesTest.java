@@ -1,6 +1,7 @@
 package dev.outrigger.example.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import dev.outrigger.backup.spi.TableName;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.Locale;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.rocksdb.RocksDB;
 
 /** Holds the reasons for the method that each recipe with a checkpoint uses. */
 @Tag("slow")
@@ -93,6 +96,34 @@ class CheckpointRecipesTest {
 
         try (EngineNode node = EngineNode.start(new SqliteEngine("WAL").recipe(store), directory)) {
             assertThat(node.tryBackUp(0)).contains("The checkpoint action has failed");
+        }
+    }
+
+    @Test
+    void closingRocksDbWaitsForItsCheckpointAndFailsLaterOnes() throws Exception {
+        RocksDbEngine engine = new RocksDbEngine();
+        BusyStore store = new BusyStore(engine, directory.resolve("data"));
+        Engine.Table table = engine.open(Files.createDirectories(store.directory(LIVE)));
+        RocksDB database = engine.database(store.directory(LIVE));
+        table.write(0, 1, () -> {});
+        database.pauseBackgroundWork(); // The checkpoint now waits for its flush.
+
+        try (EngineNode node = EngineNode.start(Recipes.rocksDb(store.tables(), name -> database), directory)) {
+            FutureTask<String> backup = new FutureTask<>(() -> node.tryBackUp(0));
+            new Thread(backup).start();
+            await().until(() -> database.getLongProperty("rocksdb.num-immutable-mem-table") > 0);
+            FutureTask<Void> closed = new FutureTask<>(() -> {
+                table.close();
+                return null;
+            });
+            Thread closer = new Thread(closed);
+            closer.start();
+            await().until(() -> closer.getState() == Thread.State.BLOCKED);
+            database.continueBackgroundWork();
+
+            closed.get();
+            assertThat(backup.get()).contains("\"status\":\"completed\"").doesNotContain("has failed");
+            assertThat(node.tryBackUp(1)).contains("The checkpoint action has failed");
         }
     }
 

@@ -23,8 +23,14 @@ final class Recipes {
 
     static DirectoryTablesBuilder rocksDb(DirectoryTablesBuilder tables, Function<TableName, RocksDB> databases) {
         return tables.checkpoint((table, directory) -> {
-            try (Checkpoint checkpoint = Checkpoint.create(databases.apply(table))) {
-                checkpoint.createCheckpoint(directory.toString());
+            RocksDB database = databases.apply(table);
+            synchronized (database) { // Closing the database during a checkpoint can crash the JVM.
+                if (!database.isOwningHandle()) {
+                    throw new IllegalStateException("The database of table " + table + " is closed");
+                }
+                try (Checkpoint checkpoint = Checkpoint.create(database)) {
+                    checkpoint.createCheckpoint(directory.toString());
+                }
             }
         });
     }

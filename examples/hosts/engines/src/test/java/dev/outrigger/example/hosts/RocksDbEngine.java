@@ -24,6 +24,10 @@ final class RocksDbEngine implements Engine {
         return Recipes.rocksDb(store.tables(), table -> databases.get(store.directory(table)));
     }
 
+    RocksDB database(Path directory) {
+        return databases.get(directory);
+    }
+
     @Override
     public DirectoryTablesBuilder closing(BusyStore store) {
         return store.tables()
@@ -59,7 +63,9 @@ final class RocksDbEngine implements Engine {
             @Override
             public void close() {
                 databases.remove(directory);
-                database.close();
+                synchronized (database) {
+                    database.close();
+                }
                 options.close();
             }
         };
