@@ -18,13 +18,6 @@ import java.util.UUID;
 /** A real etcd, API server and controller manager on loopback. There is no scheduler and no kubelet, so each pod stays pending. */
 final class ControlPlane implements AutoCloseable {
 
-    private static final String KUBECONFIG = """
-            current-context: test
-            contexts: [{name: test, context: {cluster: test, user: test}}]
-            clusters: [{name: test, cluster: {server: "https://127.0.0.1:%d", certificate-authority: apiserver.crt}}]
-            users: [{name: test, user: {token: %s}}]
-            """;
-
     private final Path directory;
     private final Deque<Running> servers = new ArrayDeque<>();
 
@@ -37,7 +30,12 @@ final class ControlPlane implements AutoCloseable {
         int port = FreePorts.next();
         String token = UUID.randomUUID().toString();
         Files.writeString(directory.resolve("tokens.csv"), token + ",test,test,system:masters\n");
-        Files.writeString(directory.resolve("kubeconfig"), KUBECONFIG.formatted(port, token));
+        Files.writeString(directory.resolve("kubeconfig"), """
+                current-context: test
+                contexts: [{name: test, context: {cluster: test, user: test}}]
+                clusters: [{name: test, cluster: {server: "https://127.0.0.1:%d", certificate-authority: apiserver.crt}}]
+                users: [{name: test, user: {token: %s}}]
+                """.formatted(port, token));
         assertThat(Running.toEnd(command("openssl genrsa -out accounts.key 2048"), "")
                         .code())
                 .isZero();

@@ -42,11 +42,10 @@ record Deployment(Path directory, Tutorial tutorial, SeaweedFsServer store) impl
 
     /** Sends a request without a body for a path in the bucket. It must succeed. */
     void request(String method, String path) {
-        String command =
-                "curl --silent --show-error --fail --noproxy * --request %s --aws-sigv4 aws:amz:us-east-1:s3 --user %s:%s"
-                        + " --header x-amz-content-sha256:UNSIGNED-PAYLOAD %s/my-bucket%s";
-        String[] words = command.formatted(method, S3Proxy.ACCESS_KEY, S3Proxy.SECRET_KEY, store.endpoint(), path)
-                .split(" ", -1);
+        String command = "curl --silent --show-error --fail --noproxy * --request " + method
+                + " --aws-sigv4 aws:amz:us-east-1:s3 --user " + S3Proxy.ACCESS_KEY + ":" + S3Proxy.SECRET_KEY
+                + " --header x-amz-content-sha256:UNSIGNED-PAYLOAD " + store.endpoint() + "/my-bucket" + path;
+        String[] words = command.split(" ", -1);
         assertThat(Running.toEnd(List.of(words), "")).isEqualTo(new Running.Outcome(0, ""));
     }
 

@@ -126,7 +126,7 @@ class KilledInitContainerTest {
             moments.add(others.get((i + 1) * others.size() / missing - 1));
         }
         assertThat(moments).hasSize(MOMENTS);
-        return moments.stream().sorted(Comparator.comparing(steps::indexOf)).toList();
+        return moments.stream().sorted(Comparator.comparingInt(steps::indexOf)).toList();
     }
 
     private static Map<String, Map<String, Long>> tablesInPlace(PodProcesses pod, List<String> tables)

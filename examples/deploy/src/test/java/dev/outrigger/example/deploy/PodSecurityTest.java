@@ -130,9 +130,9 @@ class PodSecurityTest {
     /** Returns the manifests among the files of this module and the blocks of the manual. */
     static List<Named<String>> manifests() throws IOException {
         List<Named<String>> found = new ArrayList<>();
-        try (Stream<Path> files = Stream.concat(
-                Files.list(ProjectFiles.file("examples/deploy")), Files.walk(ProjectFiles.file("docs")))) {
-            for (Path file : files.sorted().toList()) {
+        try (Stream<Path> examples = Files.list(ProjectFiles.file("examples/deploy"));
+                Stream<Path> manual = Files.walk(ProjectFiles.file("docs"))) {
+            for (Path file : Stream.concat(examples, manual).sorted().toList()) {
                 String name = file.getFileName().toString();
                 if (name.endsWith(".yaml")) {
                     found.add(Named.of(name, Files.readString(file)));
