@@ -148,7 +148,7 @@ class CheckpointTest {
 
     @Test
     void theCopyOfAProcessThatHasCrashedIsRemovedAtTheNextStart() throws Exception {
-        engine.open(engine::link).snapshot(ORDERS).orElseThrow();
+        assertThat(engine.open(engine::link).snapshot(ORDERS)).isPresent();
         assertThat(engine.host.leftovers()).hasSize(1);
 
         engine.open(engine::link).staged();

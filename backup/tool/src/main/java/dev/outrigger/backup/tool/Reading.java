@@ -104,7 +104,7 @@ final class Reading {
             throw new ToolException(
                     ExitCode.DAMAGED,
                     "backup " + backup.id().clientId() + " is damaged: " + (found.size() - unread) + ofAll
-                            + " missing or corrupt. Take those tables or shards from another backup");
+                            + " missing or corrupt. Use another backup for that data");
         }
         if (unread > 0) {
             throw new ToolException(

@@ -61,7 +61,8 @@ class IncrementalGuideTest {
         recovery.follow("Without encryption");
 
         assertRecovered();
-        assertThat(recovery.remaining()).containsExactly("list", "verify", "restore", "A full backup", "With encryption");
+        assertThat(recovery.remaining())
+                .containsExactly("list", "verify", "restore", "A full backup", "With encryption");
     }
 
     @Test

@@ -49,10 +49,13 @@ class CheckpointRecipesTest {
     void vacuumIntoMovesThePagesBehindADeletedRow() throws Exception {
         SqliteEngine engine = new SqliteEngine("WAL");
 
-        double added = addedShare(engine, "VACUUM INTO", store -> store.tables().checkpoint((table, copy) -> {
-            Path file = Files.createDirectory(copy).resolve("app.db");
-            execute(engine, store.directory(table), "VACUUM INTO '" + file + "'");
-        }));
+        double added = addedShare(
+                engine,
+                "VACUUM INTO",
+                store -> store.tables().checkpoint((table, copy) -> {
+                    Path file = Files.createDirectory(copy).resolve("app.db");
+                    execute(engine, store.directory(table), "VACUUM INTO '" + file + "'");
+                }));
 
         assertThat(added).isGreaterThan(0.9);
     }
