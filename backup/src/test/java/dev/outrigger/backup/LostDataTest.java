@@ -221,6 +221,10 @@ class LostDataTest {
 
     @Test
     void aDamagedBackupCounts() throws Exception {
+        // Otherwise the node replaces the damaged backup.
+        host.settings = builder -> builder.settings(Settings.of(Map.of("backup-paused", "true")));
+        host.restart();
+        host.settings = WAITING;
         node.store().delete(new ObjectName("shard-0-users-real.tar.zst"));
         node.await(jobIdOf(node.post("/backups/real/verify", "{\"location\":\"" + TEST_LOCATION + "\"}")), "completed");
         startOnANewDisk();
@@ -252,6 +256,29 @@ class LostDataTest {
         host.eventually(() -> assertThat(host.note()).contains("a node of the first release, restore its backup real"));
         assertThat(isDegraded()).isEqualTo(madeBy.equals("node-1"));
         host.eventually(() -> assertThat(waits()).isEqualTo(madeBy.equals("node-1")));
+    }
+
+    @Test
+    void atACopyThatIsOnlyReadAnUnreadableBackupCountsIfItIsInTheOwnIndex() throws Exception {
+        String copy = "s3://bucket/copy";
+        for (StoredObject file : node.store().list("", "", 100)) {
+            node.store(copy)
+                    .replace(
+                            file.name(), node.store().read(file.name(), 100_000).orElseThrow());
+        }
+        node.store(copy).replace(new BackupNames(new BackupId("other")).manifest(), new byte[1]);
+        host.settings = builder -> builder.root(copy).onlyRead(copy);
+        host.restart();
+        host.eventually(() -> assertThat(host.note()).contains("cannot read: 1"));
+        assertThat(isDegraded()).isFalse();
+
+        host.policy = BackupPolicy.at("s3://bucket/new");
+        host.settings = builder -> builder.root(copy).onlyRead(copy).signingKey(new byte[16]);
+        startOnANewDisk();
+        host.backUp("empty");
+        host.restart();
+        host.eventually(() -> assertThat(host.note()).contains("cannot read: 2"));
+        assertThat(isDegraded()).isTrue();
     }
 
     @Test

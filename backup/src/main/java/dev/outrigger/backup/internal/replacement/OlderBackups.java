@@ -66,8 +66,12 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
         /** Tells whether a backup names the id of this node. Those of the first release have no writer. */
         boolean namesThisNode(BackupId backup) throws IOException;
 
-        /** Tells whether the writer of this node has had backups here, without reading a manifest. */
-        boolean hadOwnBackups() throws IOException;
+        /**
+         * Tells whether the writer of this node has had backups here, without reading a manifest.
+         *
+         * @param unreadable the backups whose manifest is damaged, or signed with another key
+         */
+        boolean hadOwnBackups(Set<BackupId> unreadable) throws IOException;
     }
 
     /** The backups of which only the best is named. */
@@ -75,25 +79,23 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
 
     /** Reads all pages of the list, and keeps at most two backups of each writer and hold. */
     static OlderBackups find(
-            ReplacementSearch.Catalog catalog,
-            Location location,
-            BackupContext context,
-            Instant since,
-            Records records)
+            ReplacementSearch.Catalog catalog, Location location, BackupContext context, Instant since, Records records)
             throws IOException, RejectedRequestException {
         Map<Series, BackupEntry> best = new HashMap<>();
         Map<Series, BackupEntry> widest = new HashMap<>();
         Map<WriterName, NavigableSet<Long>> holds = new HashMap<>();
         Set<Series> older = new HashSet<>();
-        int unreadable = 0;
+        Set<BackupId> unreadable = new HashSet<>();
         boolean complete = true;
         boolean hasOwn = false;
         Optional<String> cursor = Optional.empty();
         do {
             BackupPage page = catalog.list(location, BackupCatalog.MAX_LIMIT, cursor);
             for (BackupEntry backup : page.backups()) {
-                unreadable += backup.status() == EntryStatus.CORRUPT ? 1 : 0;
-                if (!backup.product().map(Product::name).equals(Optional.of(context.product().name()))) {
+                if (backup.status() == EntryStatus.CORRUPT) {
+                    unreadable.add(backup.id());
+                }
+                if (!isOfThisProduct(backup, context)) {
                     continue;
                 }
                 Optional<WriterName> writer = writer(backup, context, records);
@@ -105,7 +107,8 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
                 boolean isOwn = writer.equals(Optional.of(context.writer()));
                 boolean isEarlier = ReplacementNote.time(backup).isBefore(since);
                 // Where the location cannot be written, the own backups have no hold.
-                boolean isHoldKnown = isOwn && !held.isEmpty() && backup.origin().isPresent();
+                boolean isHoldKnown =
+                        isOwn && !held.isEmpty() && backup.origin().isPresent();
                 boolean isOlder = isHoldKnown ? series.hold().isPresent() : isEarlier;
                 hasOwn |= isOwn && isOlder;
                 if (backup.status() == EntryStatus.DAMAGED) {
@@ -124,8 +127,8 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
         } while (cursor.isPresent());
         best.keySet().retainAll(older);
         // A manifest that was not read does not tell its writer.
-        hasOwn = hasOwn || ((unreadable > 0 || !complete) && records.hadOwnBackups());
-        return new OlderBackups(named(best, widest), unreadable, complete, hasOwn);
+        hasOwn = hasOwn || ((!unreadable.isEmpty() || !complete) && records.hadOwnBackups(unreadable));
+        return new OlderBackups(named(best, widest), unreadable.size(), complete, hasOwn);
     }
 
     /** Returns the best backups, and the widest of each series if that has more tables. */
@@ -135,6 +138,12 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
                         || Set.copyOf(best.get(wide.getKey()).tables())
                                 .containsAll(wide.getValue().tables()));
         return Stream.concat(best.values().stream(), widest.values().stream()).toList();
+    }
+
+    private static boolean isOfThisProduct(BackupEntry backup, BackupContext context) {
+        return backup.product()
+                .map(Product::name)
+                .equals(Optional.of(context.product().name()));
     }
 
     private static Optional<WriterName> writer(BackupEntry backup, BackupContext context, Records records)
@@ -160,8 +169,8 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
         Set<TableName> tables =
                 backup.completedTables().stream().map(ManifestTable::name).collect(Collectors.toSet());
         return backups.stream()
-                        .filter(named -> ReplacementNote.writer(named)
-                                .equals(backup.origin().map(BackupOrigin::writer)))
-                        .anyMatch(named -> !tables.containsAll(named.tables()));
+                .filter(named ->
+                        ReplacementNote.writer(named).equals(backup.origin().map(BackupOrigin::writer)))
+                .anyMatch(named -> !tables.containsAll(named.tables()));
     }
 }

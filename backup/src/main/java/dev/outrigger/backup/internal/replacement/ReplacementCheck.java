@@ -43,7 +43,8 @@ public final class ReplacementCheck implements WatchedCheck {
 
     @Override
     public HealthResult check() {
-        // No failure, since each first start begins so. The check of the locations reports a store that does not answer.
+        // No failure, since each first start begins so. The check of the locations reports a store that does not
+        // answer.
         List<String> unsearched = search.unsearched();
         HealthResult passing = unsearched.isEmpty()
                 ? HealthResult.healthy()

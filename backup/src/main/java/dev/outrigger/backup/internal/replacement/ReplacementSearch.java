@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -257,11 +258,13 @@ public final class ReplacementSearch {
 
         private OlderBackups find(BackupRepository repository, ReplacementState state)
                 throws IOException, RejectedRequestException {
+            boolean hadOwn =
+                    result().isEmpty() && new StoredRecords(repository, context, state).hadOwnBackups(Set.of());
             try {
                 return replacement.find(repository, state);
             } catch (IOException e) {
                 // Only the manifests may be out of reach, which the check of the locations does not notice.
-                hasUnlistedOwn = hasUnlistedOwn || new StoredRecords(repository, context, state).hadOwnBackups();
+                hasUnlistedOwn = hasUnlistedOwn || hadOwn;
                 throw e;
             }
         }

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.retention.WriterBackups;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -46,11 +47,13 @@ record StoredRecords(BackupRepository repository, BackupContext context, Replace
         }
     }
 
-    /** Where the node has not placed its hold, it has made no backup either. So all entries of the index are older. */
+    /** A location without the hold may be a copy, which also has the backups that the node has made since. */
     @Override
-    public boolean hadOwnBackups() throws IOException {
-        return state.held().contains(repository.location())
-                ? !holds(context.writer()).isEmpty()
-                : !repository.index().entries(context.writer()).isEmpty();
+    public boolean hadOwnBackups(Set<BackupId> unreadable) throws IOException {
+        if (state.held().contains(repository.location())) {
+            return !holds(context.writer()).isEmpty();
+        }
+        return repository.index().entries(context.writer()).stream()
+                .anyMatch(entry -> !state.backedUp() || unreadable.contains(entry.id()));
     }
 }
