@@ -164,13 +164,19 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
                 || backup.origin().flatMap(BackupOrigin::rule).isEmpty();
     }
 
-    /** Tells whether a backup lacks a table that one of these backups of its writer has. */
-    boolean hasMoreTablesThan(Manifest backup) {
+    /**
+     * Tells whether a backup lacks a table that one of these backups of its writer has.
+     *
+     * @param dropped the tables of each backup that were dropped on purpose, which do not count
+     */
+    boolean hasMoreTablesThan(Manifest backup, Map<BackupId, Set<TableName>> dropped) {
         Set<TableName> tables =
                 backup.completedTables().stream().map(ManifestTable::name).collect(Collectors.toSet());
         return backups.stream()
                 .filter(named ->
                         ReplacementNote.writer(named).equals(backup.origin().map(BackupOrigin::writer)))
-                .anyMatch(named -> !tables.containsAll(named.tables()));
+                .anyMatch(named -> named.tables().stream()
+                        .anyMatch(table -> !tables.contains(table)
+                                && !dropped.getOrDefault(named.id(), Set.of()).contains(table)));
     }
 }

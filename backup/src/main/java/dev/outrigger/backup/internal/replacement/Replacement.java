@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.retention.DroppedTables;
 import dev.outrigger.backup.internal.retention.Holds;
 import dev.outrigger.backup.internal.retention.WriterBackups;
 import dev.outrigger.backup.spi.TableName;
@@ -294,7 +295,10 @@ public final class Replacement {
             return false;
         }
         Optional<OlderBackups> known = found(repository.location());
-        return (known.isPresent() ? known.get() : find(repository, state.get())).hasMoreTablesThan(backup);
+        OlderBackups older = known.isPresent() ? known.get() : find(repository, state.get());
+        Optional<WriterName> madeBy = backup.origin().map(BackupOrigin::writer);
+        return older.hasMoreTablesThan(
+                backup, madeBy.isPresent() ? DroppedTables.declared(repository, madeBy.get()) : Map.of());
     }
 
     /** Returns false if the backup is that of another writer, or has no hold. */

@@ -197,6 +197,27 @@ class LostVolumesTest {
     }
 
     @Test
+    void aRequestedBackupWithoutADroppedTableEndsTheHold() throws Exception {
+        write("users", "first");
+        write("orders", "orders");
+        runScheduled(this::awaitScheduledBackup);
+        Files.move(file("orders").getParent(), home.resolve("dropped"));
+        run(node -> {
+            node.send("PUT", "/api/v1/dropped-tables/orders?location=" + location.toUri(), "");
+            backUp(node, "by-hand", "");
+        });
+
+        loseVolume();
+        assertThat(init(0)).contains("by-hand");
+        write("users", "second");
+        runScheduled(this::awaitScheduledBackup);
+
+        loseVolume();
+        init(0);
+        assertThat(file("users")).hasContent("second");
+    }
+
+    @Test
     void aDamagedBackupStopsEachAttemptUntilThereIsANewerOne() throws Exception {
         write("users", "first");
         run(node -> backUp(node, "good", ""));
