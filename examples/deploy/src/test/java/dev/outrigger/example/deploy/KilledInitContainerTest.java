@@ -62,6 +62,12 @@ class KilledInitContainerTest {
             pod.node().setCommand(List.of("java", "-cp", "classes:lib/*", "SeveralTablesNode"));
 
             assertThat(killAtEachMoment(pod, List.of("a", "b", "c"))).contains(0, 1, 2, 3);
+
+            pod.add("after the backup");
+            pod.kill();
+            Map<String, Long> before = PodFiles.checksums(pod.files().volume());
+            assertThat(pod.runInitContainer().code()).isZero();
+            assertThat(PodFiles.checksums(pod.files().volume())).as("a restart").isEqualTo(before);
         }
     }
 
