@@ -34,7 +34,6 @@ import dev.outrigger.backup.internal.node.ClosedTablesCheck;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.node.KeysCheck;
 import dev.outrigger.backup.internal.node.LocationCheck;
-import dev.outrigger.backup.internal.node.SingleNode;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobs;
@@ -412,8 +411,8 @@ public final class Backups implements Extension, AutoCloseable {
             queue.start();
             started = true;
             jobsGate.open();
-            if (startedByHost && topology instanceof SingleNode) {
-                search.startIfDue(); // The next check is seconds away. A member must first meet the others.
+            if (startedByHost && topology.maySearchAtStart()) {
+                search.startIfDue(); // The next check is seconds away.
             }
         }
     }

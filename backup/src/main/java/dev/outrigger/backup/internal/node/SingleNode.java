@@ -133,6 +133,11 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
 
     /** Removes staged files without a plan, settles plans whose jobs have ended, and creates missing jobs. */
     @Override
+    public boolean maySearchAtStart() {
+        return true;
+    }
+
+    @Override
     public void start() {
         try {
             RestorePlans.Listing found = plans.list();

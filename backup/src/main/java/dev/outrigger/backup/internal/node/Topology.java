@@ -54,6 +54,11 @@ public interface Topology {
         return OtherMembers.NONE;
     }
 
+    /** Tells whether the search for older backups may begin as soon as the jobs start. A member must first meet the others. */
+    default boolean maySearchAtStart() {
+        return false;
+    }
+
     /** Returns the location of a job that writes a backup, or this node's part of one; empty for other jobs. */
     default Optional<Location> writesTo(Task job) {
         return BackupTask.locationOf(job);
