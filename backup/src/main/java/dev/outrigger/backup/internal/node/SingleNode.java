@@ -131,12 +131,12 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
                 .filter(job -> !job.state().isFinal());
     }
 
-    /** Removes staged files without a plan, settles plans whose jobs have ended, and creates missing jobs. */
     @Override
     public boolean maySearchAtStart() {
         return true;
     }
 
+    /** Removes staged files without a plan, settles plans whose jobs have ended, and creates missing jobs. */
     @Override
     public void start() {
         try {
