@@ -91,6 +91,18 @@ class InterimBackupsTest {
         assertThat(host.operator.upkeep()).isEmpty();
     }
 
+    /** Version 0.4.0 leaves both names of a hold if the disk is lost again before the next backup. */
+    @Test
+    void theRestoreAfterAnEarlierLossLeavesNoRecordBesideAHoldOfTheSameNumber() throws Exception {
+        host.node.store().putIfAbsent(new ObjectName("node-1~hold~000000000002~000000000002"), new byte[0]);
+
+        host.operator.run("/gc");
+
+        assertThat(host.node.store().list("node-1~hold~", "", 10)).hasSize(1);
+        assertThat(host.node.store().list("node-1~interim~", "", 10)).isEmpty();
+        assertThat(host.backups()).contains("december");
+    }
+
     @Test
     void bothEndWithTheirPeriod() throws Exception {
         restoreAndLetTheHoldExpire();

@@ -129,7 +129,10 @@ public final class Holds {
         for (HoldName hold : names) {
             if (hasExpired(hold, backups)) {
                 try {
-                    write(InterimName.of(hold));
+                    // Beside a hold without a restore, a record would tell the tool that the later loss is restored too.
+                    if (!names.contains(new HoldName(hold.writer(), hold.sequence(), Optional.empty()))) {
+                        write(InterimName.of(hold));
+                    }
                 } catch (StoreFullException e) {
                     return; // The expired hold tells the same, and the cleanup that follows may make room.
                 }
