@@ -181,8 +181,13 @@ class LocationCheckTest {
     void nothingIsTriedBeforeTheHostStartsTheWork() throws Exception {
         start(BackupsBuilder::startedByHost);
         assertThat(check().details()).containsEntry("notes", "s3://bucket is not tried yet");
+        assertThat(operations).isEmpty();
         node.backups.start();
-        awaitOperations(Operation.PROBE);
+        // The search for older backups lists the location meanwhile.
+        await().untilAsserted(() -> {
+            check();
+            assertThat(operations).containsOnlyOnce(Operation.PROBE);
+        });
     }
 
     @Test
