@@ -31,16 +31,17 @@ import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that may have lost its data is degraded, and unready if it is set to wait for a restore. */
+@Tag("slow")
 class LostDataTest {
 
-    private static final UnaryOperator<BackupsBuilder> WAITING =
-            builder -> builder.settings(Settings.of(Map.of("backup-wait-for-restore", "true")));
+    private static final UnaryOperator<BackupsBuilder> WAITING = LostDataTest::waiting;
 
     private static final ObjectName MANIFEST = new BackupNames(new BackupId("real")).manifest();
 
@@ -49,6 +50,10 @@ class LostDataTest {
 
     private ReplaceableNode host;
     private TestNode node;
+
+    private static BackupsBuilder waiting(BackupsBuilder builder) {
+        return builder.settings(Settings.of(Map.of("backup-wait-for-restore", "true")));
+    }
 
     @BeforeEach
     void makeABackupWithData() throws IOException {

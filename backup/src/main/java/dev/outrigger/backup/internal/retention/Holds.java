@@ -129,7 +129,8 @@ public final class Holds {
         for (HoldName hold : names) {
             if (hasExpired(hold, backups)) {
                 try {
-                    // Beside a hold without a restore, a record would tell the tool that the later loss is restored too.
+                    // Beside a hold without a restore, a record would tell the tool that the later loss is restored
+                    // too.
                     if (!names.contains(new HoldName(hold.writer(), hold.sequence(), Optional.empty()))) {
                         write(InterimName.of(hold));
                     }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The choice of a backup in a bucket that only the variables of a node lead to. */
+@Tag("slow")
 class RestoreFromBucketTest extends ChoiceTestBase {
 
     private static final String ENDPOINT = "OUTRIGGER_S3_ENDPOINT";
