@@ -682,10 +682,10 @@ public final class OpsSidecarBuilder implements Registrar {
 
     /**
      * Sets how long a failing liveness check is excused at most when a backup or restore pauses the host. The node is
-     * then not ready, but stays live. The grace begins when the job asks for the write lock or closes a table. After the
-     * pause, the check gets its {@linkplain CheckOptions#rise(int) rise} calls, and the node is dead only if {@linkplain
-     * CheckOptions#fall(int) fall} calls in a row have failed since. Until the check passes again, no retry and no other
-     * job extends this limit. A check that failed before the pause gets no grace.
+     * then not ready, but stays live. The grace begins when the job asks for the write lock or closes a table. After
+     * the pause, the check gets its {@linkplain CheckOptions#rise(int) rise} calls, and the node is dead only if
+     * {@linkplain CheckOptions#fall(int) fall} calls in a row have failed since. Until the check passes again, no retry
+     * and no other job extends this limit. A check that failed before the pause gets no grace.
      *
      * <p>Default: 30 minutes. Raise it if closing, copying and opening your tables takes longer. Lower it to have a
      * node restarted sooner whose engine hangs in a pause.
