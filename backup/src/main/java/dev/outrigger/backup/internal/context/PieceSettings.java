@@ -11,12 +11,22 @@ import java.util.function.ToIntBiFunction;
  * @param seriesLength tells how many backups of a rule share their pieces at a location; 0 if they are whole
  * @param maxPieceBytes of the tar in one piece. All other lengths of pieces follow from it
  * @param spoolDirectory for long lists of pieces; need not exist
+ * @param reuseLimit shared by all backups of the node
  */
-public record PieceSettings(ToIntBiFunction<Location, RuleName> seriesLength, int maxPieceBytes, Path spoolDirectory) {
+public record PieceSettings(
+        ToIntBiFunction<Location, RuleName> seriesLength,
+        int maxPieceBytes,
+        Path spoolDirectory,
+        ReuseLimit reuseLimit) {
 
     /** Eight pieces fit into 32 MiB, and each piece is one request. */
     public static final int MAX_PIECE_BYTES = 4 << 20;
 
     /** For a node whose own backups are whole. */
     public static final PieceSettings NONE = new PieceSettings((location, rule) -> 0, MAX_PIECE_BYTES, Path.of(""));
+
+    /** Creates the settings of a node, with a limit of reuse of its own. */
+    public PieceSettings(ToIntBiFunction<Location, RuleName> seriesLength, int maxPieceBytes, Path spoolDirectory) {
+        this(seriesLength, maxPieceBytes, spoolDirectory, new ReuseLimit());
+    }
 }

@@ -2,46 +2,67 @@ package dev.outrigger.backup.internal.pieces;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ReuseLimit;
 import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.log.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /** Finds the pieces of a base by their content, with 8 bytes of memory for each. Used by one thread. */
 final class BaseList implements Closeable {
 
     private static final long OFFSET_MASK = 0xffff_ffffL;
 
+    private static final Log LOG = Log.of("outrigger.backup");
+
     private final Spool lines;
+    private final ReuseLimit limit;
+
+    /** The share of the limit that this base holds until it is closed. */
+    private int taken;
 
     /** Sorted. Each has the first 4 bytes of an id, and the offset of its line. */
     private long[] index = new long[0];
 
     /** Creates a base without pieces. */
-    BaseList(Path spoolDirectory) {
+    BaseList(Path spoolDirectory, ReuseLimit limit) {
+        this.limit = limit;
         this.lines = new Spool(spoolDirectory);
     }
 
     /**
-     * Reads a list. After a failure the base has no pieces.
+     * Waits until the limit has room for a list, and reads it. Pieces beyond the whole limit are not found. After a failure the base has no
+     * pieces. Called at most once.
      *
-     * @param maxPieces further ones are not found; at most 8 million, so that an offset fits
+     * @param shard names the shard in messages
      */
-    void load(PieceList list, int maxPieces) throws IOException {
-        LongStream.Builder entries = LongStream.builder();
+    void load(PieceList list, String shard, JobControl control) throws IOException, InterruptedException {
+        int needed = (int) Math.min(list.size(), limit.maxPieces());
+        if (needed < list.size()) {
+            String warning =
+                    "shard " + shard + " had " + list.size() + " pieces in its last backup, and only the first "
+                            + needed + " can be reused. Every backup reads and uploads the rest again. Split the shard,"
+                            + " or the table, into smaller ones";
+            LOG.warn("The {}", warning);
+            control.log(warning);
+        }
+        limit.take(needed, shard, control);
+        taken = needed;
+        long[] entries = new long[needed];
         int count = 0;
         for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
-            if (count++ < maxPieces) {
-                entries.add(keyOf(piece.get().id()) | lines.length());
+            if (count < needed) {
+                entries[count++] = keyOf(piece.get().id()) | lines.length();
                 lines.append(piece.get().line());
             }
         }
-        index = entries.build().toArray();
-        Arrays.sort(index);
+        Arrays.sort(entries);
+        index = entries;
     }
 
     private static long keyOf(Sha256 id) {
@@ -64,6 +85,9 @@ final class BaseList implements Closeable {
 
     @Override
     public void close() throws IOException {
+        index = new long[0];
+        limit.release(taken);
+        taken = 0;
         lines.close();
     }
 }

@@ -2,10 +2,8 @@ package dev.outrigger.backup.internal.pieces;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.archive.tar.Digests;
-import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.Sha256;
@@ -13,14 +11,17 @@ import dev.outrigger.backup.internal.manifest.ShardPieces;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RunId;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the list of a shard, line by line. A list is untrusted input: it must have the hash in the manifest, and name only pieces that the
@@ -31,21 +32,32 @@ public final class PieceList implements Closeable {
     /** A longer list is read twice: no piece may be blamed for damage of the list, whose hash is known only at its end. */
     private static final int MAX_BYTES_IN_MEMORY = 256 << 10;
 
+    private static final int BUFFER_BYTES = 64 << 10;
+
     private final BackupFile file;
     private final ShardPieces expected;
     private final Set<RunId> runs;
-    private final InputStream in;
+    private final Source source;
+    private final long size;
     private final MessageDigest hash = Digests.sha256();
     private final byte[] line = new byte[Piece.MAX_LINE_BYTES];
+    private @Nullable InputStream in;
     private long listBytes;
     private long pieceBytes;
     private boolean ended;
 
-    private PieceList(ManifestShard shard, InputStream in) {
+    /** Opens the text. That is put off until the first line is needed, so that no connection idles while a shard waits for memory. */
+    @FunctionalInterface
+    private interface Source {
+        InputStream open() throws IOException;
+    }
+
+    private PieceList(ManifestShard shard, long size, Source source) {
         this.file = shard.file();
         this.expected = shard.pieces().orElseThrow();
         this.runs = Set.copyOf(expected.runs());
-        this.in = in;
+        this.size = size;
+        this.source = source;
     }
 
     /** @throws CorruptArchiveException if the list is missing, or differs from the manifest's hash */
@@ -56,19 +68,42 @@ public final class PieceList implements Closeable {
             try (InputStream in = stored.open(file.bytes()).orElseThrow(() -> missing(file))) {
                 byte[] text = in.readNBytes((int) file.bytes() + 1);
                 require(file.matches(text.length, Sha256.of(text)), file);
-                return new PieceList(shard, new ByteArrayInputStream(text));
+                return new PieceList(shard, countLines(text, text.length), () -> new ByteArrayInputStream(text));
             }
         }
-        try {
-            require(
-                    file.matches(stored.open(file.bytes()).orElseThrow(() -> missing(file)), TransferControl.NONE),
-                    file);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
+        Source source = () -> new BufferedInputStream(stored.open(file.bytes()).orElseThrow(() -> missing(file)));
+        return new PieceList(shard, checkAndCountLines(file, source), source);
+    }
+
+    private static long checkAndCountLines(BackupFile file, Source source) throws IOException {
+        MessageDigest hash = Digests.sha256();
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long bytes = 0;
+        long lines = 0;
+        try (InputStream text = source.open()) {
+            for (int count = text.read(buffer); count >= 0 && bytes <= file.bytes(); count = text.read(buffer)) {
+                hash.update(buffer, 0, count);
+                bytes += count;
+                lines += countLines(buffer, count);
+            }
+        } catch (EOFException e) { // The store gave fewer bytes than the object has.
+            throw StoreException.of(e);
         }
-        return new PieceList(
-                shard, new BufferedInputStream(stored.open(file.bytes()).orElseThrow(() -> missing(file))));
+        require(file.matches(bytes, new Sha256(Digests.hex(hash))), file);
+        return lines;
+    }
+
+    private static int countLines(byte[] text, int length) {
+        int lines = 0;
+        for (int i = 0; i < length; i++) {
+            lines += text[i] == '\n' ? 1 : 0;
+        }
+        return lines;
+    }
+
+    /** Returns the number of lines. */
+    long size() {
+        return size;
     }
 
     private static CorruptArchiveException missing(BackupFile file) {
@@ -105,6 +140,9 @@ public final class PieceList implements Closeable {
     }
 
     private int readLine() throws IOException {
+        if (in == null) {
+            in = source.open();
+        }
         int length = 0;
         while (length < line.length && (length == 0 || line[length - 1] != '\n')) {
             int next = in.read();
@@ -138,6 +176,8 @@ public final class PieceList implements Closeable {
 
     @Override
     public void close() throws IOException {
-        in.close();
+        if (in != null) {
+            in.close();
+        }
     }
 }

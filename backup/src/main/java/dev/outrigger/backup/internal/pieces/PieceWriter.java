@@ -33,9 +33,6 @@ import javax.crypto.Mac;
  */
 public final class PieceWriter implements Closeable {
 
-    /** For the bases of all threads together: 8 MiB of memory, and up to 4 TB of data. */
-    private static final int MAX_BASE_PIECES = 1 << 20;
-
     /** How far the tar may be ahead of a piece that is still being sent. Unchanged pieces wait there, and need only their lines. */
     private static final int MAX_WAITING_PIECES = 256;
 
@@ -93,7 +90,7 @@ public final class PieceWriter implements Closeable {
     public ArchiveSummary write(Optional<ManifestShard> earlier, long tarBytes, Tar tar)
             throws IOException, InterruptedException {
         Path spoolDirectory = context.pieces().spoolDirectory();
-        try (BaseList base = new BaseList(spoolDirectory);
+        try (BaseList base = new BaseList(spoolDirectory, context.pieces().reuseLimit());
                 ListedPieces listed = store.listed(spoolDirectory, control)) {
             if (earlier.isPresent()) {
                 load(base, earlier.get());
@@ -111,9 +108,9 @@ public final class PieceWriter implements Closeable {
     }
 
     /** If the list is gone or unusable, the shard is sent whole. */
-    private void load(BaseList base, ManifestShard earlier) throws IOException {
+    private void load(BaseList base, ManifestShard earlier) throws IOException, InterruptedException {
         try (PieceList pieces = store.list(earlier)) {
-            base.load(pieces, MAX_BASE_PIECES / Math.max(1, context.parallelShards()));
+            base.load(pieces, earlier.describe(), control);
         } catch (CorruptArchiveException e) {
             check.addDamage(String.valueOf(e.getMessage()));
             control.log("shard " + earlier.describe() + " is sent in full: " + e.getMessage());

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.internal.context.ReuseLimit;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
@@ -30,8 +31,13 @@ record GeneratedShard(BackupContext context, ObjectStore location, int pieces, A
     private static final SeriesId SERIES = new SeriesId("0123456789ab");
 
     static GeneratedShard of(Path directory, ObjectStore location, int parallelShards, int pieces) throws IOException {
+        return of(directory, location, parallelShards, pieces, new ReuseLimit());
+    }
+
+    static GeneratedShard of(Path directory, ObjectStore location, int parallelShards, int pieces, ReuseLimit limit)
+            throws IOException {
         TestLocation node = new TestLocation(directory);
-        node.pieces = new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool"));
+        node.pieces = new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool"), limit);
         return new GeneratedShard(
                 node.context(TestLocation.NODE, Throttle.NONE, parallelShards), location, pieces, new AtomicInteger());
     }

@@ -3,6 +3,8 @@ package dev.outrigger.backup.internal.pieces;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ReuseLimit;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -76,9 +78,9 @@ class PieceListTest {
                 .collect(Collectors.joining());
         Path spool = directory.resolve("spool");
 
-        try (BaseList base = new BaseList(spool);
+        try (BaseList base = new BaseList(spool, new ReuseLimit(1_900));
                 PieceList list = PieceList.open(store, shard(text, 20_000))) {
-            base.load(list, 1_900);
+            base.load(list, "0", JobControl.NONE);
 
             assertThat(spool).isEmptyDirectory();
             for (int i = 0; i < 2_000; i++) {
