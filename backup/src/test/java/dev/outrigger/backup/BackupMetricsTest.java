@@ -56,6 +56,7 @@ class BackupMetricsTest {
                             ENDED + "\"failed\"} 0",
                             "outrigger_restore_ended_total{status=\"completed\"} 0",
                             "outrigger_backup_bytes_total 0",
+                            "outrigger_backup_skipped_bytes_total 0",
                             "outrigger_restore_bytes_total 0",
                             "outrigger_backup_shards{state=\"missing\"} 0",
                             "outrigger_backup_shards{state=\"corrupt\"} 0",

@@ -115,9 +115,7 @@ public final class ShardTask implements TaskHandler {
     }
 
     private TaskControl.Listener transfers(ShardBackupRequest request) {
-        return request.rehearsal()
-                ? TaskControl.Listener.NONE
-                : services.metrics().backup()::transferred;
+        return request.rehearsal() ? TaskControl.Listener.NONE : TaskControl.Listener.ofBackups(services.metrics());
     }
 
     /** Ends the task of a closing node as failed, so that the coordinator does not wait for its next start. */

@@ -24,6 +24,9 @@ public interface JobControl {
     /** Adds to the count of transferred bytes. */
     default void transferred(long bytes) {}
 
+    /** Adds bytes that count as done although a backup has not read them, since their files are unchanged. */
+    default void skipped(long bytes) {}
+
     /** Adds one to the count of completed shards. */
     default void shardDone() {}
 

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.metrics.LocationSummary;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskCanceledException;
@@ -35,7 +36,25 @@ public final class TaskControl implements JobControl {
 
         Listener NONE = bytes -> {};
 
+        /** Returns a listener that counts in the metrics of backups. */
+        static Listener ofBackups(BackupMetrics metrics) {
+            return new Listener() {
+                @Override
+                public void transferred(long bytes) {
+                    metrics.backup().transferred(bytes);
+                }
+
+                @Override
+                public void skipped(long bytes) {
+                    metrics.recordSkipped(bytes);
+                }
+            };
+        }
+
         void transferred(long bytes);
+
+        /** Receives the bytes that a backup has not read, since their files are unchanged. */
+        default void skipped(long bytes) {}
 
         /**
          * Receives the progress of the whole job, which never decreases.
@@ -114,6 +133,12 @@ public final class TaskControl implements JobControl {
     @Override
     public void transferred(long bytes) {
         listener.transferred(bytes);
+        report(() -> progress.transferred(bytes));
+    }
+
+    @Override
+    public void skipped(long bytes) {
+        listener.skipped(bytes);
         report(() -> progress.transferred(bytes));
     }
 

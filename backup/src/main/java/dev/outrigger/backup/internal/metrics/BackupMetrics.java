@@ -36,6 +36,7 @@ public final class BackupMetrics {
 
     private final TransferMetrics backup;
     private final TransferMetrics restore;
+    private final LongAdder skippedBytes = new LongAdder();
     private final LongAdder abortedUploads = new LongAdder();
 
     private final LongAdder failedRehearsals = new LongAdder();
@@ -62,6 +63,10 @@ public final class BackupMetrics {
 
     public LocationSummary at(Location location) {
         return locations.computeIfAbsent(location, any -> new LocationSummary());
+    }
+
+    public void recordSkipped(long bytes) {
+        skippedBytes.add(bytes);
     }
 
     public void recordFailedRehearsal() {
@@ -147,6 +152,10 @@ public final class BackupMetrics {
             String prefix, Function<String, MetricFamily> latestFailure, Function<String, MetricFamily> expectedRuns) {
         List<MetricFamily> families = new ArrayList<>(backup.families(
                 prefix + "_backup", "backups", "Bytes that backups have read, before compression, changed or not."));
+        families.add(MetricFamily.counter(
+                prefix + "_backup_skipped_bytes_total",
+                "Bytes of immutable files that backups have not read again.",
+                skippedBytes::sum));
         families.addAll(restore.families(prefix + "_restore", "restores", "Bytes transferred by restores."));
         families.add(latestFailure.apply(prefix + "_backup_latest_failure_timestamp_seconds"));
         families.add(expectedRuns.apply(prefix + "_backup_expected_timestamp_seconds"));

@@ -56,7 +56,7 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
 
     @Override
     public TaskControl.Listener backupTransfers() {
-        return services.metrics().backup()::transferred;
+        return TaskControl.Listener.ofBackups(services.metrics());
     }
 
     @Override
