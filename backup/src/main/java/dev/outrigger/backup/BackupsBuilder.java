@@ -46,6 +46,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -95,6 +96,7 @@ public final class BackupsBuilder {
     BackupKeys keys = BackupKeys.NONE; // until open() has read them
     private boolean unconditionalAllowed;
     Throttle throttle = Throttle.NONE;
+    OptionalLong bytesPerSecond = OptionalLong.empty();
     int parallelShards =
             Math.min(MAX_DEFAULT_PARALLEL_SHARDS, Runtime.getRuntime().availableProcessors());
     Compression compression = Compression.DEFAULT.withWorkers(2);
@@ -157,7 +159,7 @@ public final class BackupsBuilder {
 
     /**
      * Applies settings from a map, a file or the environment, so that an operator can change roots, object store,
-     * policy and keys without a new build of the host.
+     * policy, limits and keys without a new build of the host.
      *
      * <p>Default: no such settings are read.
      *
@@ -183,6 +185,8 @@ public final class BackupsBuilder {
         settings.ifSet(Setting.ALLOW_UNCONDITIONAL_STORE, word -> unconditionalAllowed = OperatorS3Settings.flag(word));
         settings.ifSet(Setting.BACKUP_ALLOW_CLEAR, word -> keySources.clearAllowed = OperatorS3Settings.flag(word));
         settings.ifSet(Setting.BACKUP_WAIT_FOR_RESTORE, word -> waitForRestore = OperatorS3Settings.flag(word));
+        settings.ifSet(Setting.BACKUP_BYTES_PER_SECOND, text -> bytesPerSecond = OperatorRate.parse(text));
+        settings.ifSet(Setting.BACKUP_PARALLEL_SHARDS, text -> parallelShards(Integer.parseInt(text.strip())));
         keySources.add(settings);
         OperatorS3Settings operator = new OperatorS3Settings(settings);
         s3 = operator.replace(s3);
@@ -395,7 +399,7 @@ public final class BackupsBuilder {
 
     /**
      * Limits the speed at which backups, restores and verifications transfer data, so that they leave disk and network
-     * to the host's own work.
+     * to the host's own work. The setting {@code backup-bytes-per-second} applies in addition, but not to restores.
      *
      * <p>Default: {@link Throttle#NONE}, which sets no limit.
      *

@@ -58,6 +58,7 @@ final class JobContexts {
                 settings.target,
                 jobStores.plans(),
                 settings.throttle,
+                backup.throttle(),
                 settings.parallelShards,
                 new DamageReporter(backup, repositories, metrics),
                 new RestorePriority());
@@ -85,7 +86,7 @@ final class JobContexts {
                 UUID.randomUUID().toString(),
                 settings.product,
                 settings.source,
-                settings.throttle,
+                OperatorRate.throttle(settings.throttle, settings.bytesPerSecond),
                 settings.parallelShards,
                 settings.compression,
                 settings.clock,

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -32,6 +33,8 @@ final class SettingsInEffect {
     private final BackupPolicies policies;
     private final KeysInEffect keys;
     private final boolean waitForRestore;
+    private final OptionalLong bytesPerSecond;
+    private final int parallelShards;
 
     SettingsInEffect(BackupsBuilder builder) {
         this.roots = Set.copyOf(builder.roots);
@@ -39,6 +42,8 @@ final class SettingsInEffect {
         this.s3 = builder.s3InUse();
         this.policies = builder.policies;
         this.waitForRestore = builder.waitForRestore;
+        this.bytesPerSecond = builder.bytesPerSecond;
+        this.parallelShards = builder.parallelShards;
         this.keys = new KeysInEffect(builder.keySources, builder.keys);
     }
 
@@ -63,6 +68,8 @@ final class SettingsInEffect {
             case BACKUP_LOCATION -> TypedValues.is(text, "none") || isLocation(Location.parse(text));
             case BACKUP_PAUSED -> operatorPolicy(List.of(alone)).paused() == policies.pauseSet();
             case BACKUP_WAIT_FOR_RESTORE -> OperatorS3Settings.flag(text) == waitForRestore;
+            case BACKUP_BYTES_PER_SECOND -> OperatorRate.parse(text).equals(bytesPerSecond);
+            case BACKUP_PARALLEL_SHARDS -> Integer.parseInt(text.strip()) == parallelShards;
             case ALLOW_UNCONDITIONAL_STORE -> OperatorS3Settings.flag(text) == s3.unconditionalAllowed();
             case S3_ENDPOINT, S3_REGION, S3_ENCRYPTION, S3_KMS_KEY, S3_STORAGE_CLASS, S3_IGNORED_LIFECYCLE_RULE ->
                 meaning(new OperatorS3Settings(alone).replace(s3)).equals(meaning(s3));

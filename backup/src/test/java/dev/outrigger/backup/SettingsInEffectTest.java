@@ -86,6 +86,8 @@ class SettingsInEffectTest {
         backup-incremental=5
         backup-paused=true
         backup-wait-for-restore=true
+        backup-bytes-per-second=50MB
+        backup-parallel-shards=7
         """.lines().map(line -> line.split("=", 2)).forEach(pair -> all.put(pair[0], pair[1]));
         all.put("backup-signing-key-file", file("signing", SIGNING_KEY));
         all.put("backup-accept-signing-key-file", file("old", OLD_KEY));
@@ -100,6 +102,7 @@ class SettingsInEffectTest {
                 .acceptSigningKey(OLD_KEY.getBytes(UTF_8))
                 .acceptUnsigned()
                 .waitForRestore()
+                .parallelShards(7)
                 .allowClear()
                 .root("s3://second")
                 .onlyRead("s3://second")
@@ -124,7 +127,7 @@ class SettingsInEffectTest {
                         .keepMonthly(12)
                         .keepYearly(2)
                         .incremental(5))
-                .settings(ConfiguredNode.settings("paused=true"));
+                .settings(ConfiguredNode.settings("paused=true", "bytes-per-second=50000kB"));
     }
 
     @Test

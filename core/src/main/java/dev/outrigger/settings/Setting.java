@@ -86,6 +86,10 @@ public enum Setting {
     BACKUP_PAUSED("true or false"),
     /** Whether a node with a new state directory stays unready until it knows that it needs no restore. */
     BACKUP_WAIT_FOR_RESTORE("true or false"),
+    /** How many bytes backups, verifications and test restores may read in a second, together. */
+    BACKUP_BYTES_PER_SECOND("bytes, at least 100kB, such as 50MB or 1GiB, or none"),
+    /** How many shards a job transfers at once. */
+    BACKUP_PARALLEL_SHARDS("a number from 1 to 64"),
     /** The file with the public keys to which backups are encrypted. */
     BACKUP_RECIPIENTS_FILE("a file with public keys of age, or none"),
     /** The file with the private keys that decrypt backups. */

@@ -11,6 +11,7 @@ import dev.outrigger.backup.spi.Throttle;
  * @param target puts restored tables in place
  * @param plans stores the plans of restores
  * @param throttle limits the transfer rate
+ * @param rehearsalThrottle takes its place in a rehearsal
  * @param parallelShards how many shards are fetched at once; 1 or more
  * @param damageListener receives the damage that a restore finds
  * @param priority has rehearsals give way to restores
@@ -20,6 +21,7 @@ public record RestoreContext(
         RestoreTarget target,
         PlanStore plans,
         Throttle throttle,
+        Throttle rehearsalThrottle,
         int parallelShards,
         DamageListener damageListener,
         RestorePriority priority) {
@@ -31,13 +33,25 @@ public record RestoreContext(
         }
     }
 
+    /** Creates the settings of a node whose rehearsals have the throttle of its restores. */
+    public RestoreContext(
+            String product,
+            RestoreTarget target,
+            PlanStore plans,
+            Throttle throttle,
+            int parallelShards,
+            DamageListener damageListener,
+            RestorePriority priority) {
+        this(product, target, plans, throttle, throttle, parallelShards, damageListener, priority);
+    }
+
     /** Returns the settings of a rehearsal, which stops when a restore needs the node. */
     public RestoreContext forRehearsal() {
         Throttle stopping = bytes -> {
             priority.throwIfRestoring();
-            return throttle.delay(bytes);
+            return rehearsalThrottle.delay(bytes);
         };
-        return new RestoreContext(product, target, plans, stopping, parallelShards, damageListener, priority);
+        return new RestoreContext(product, target, plans, stopping, stopping, parallelShards, damageListener, priority);
     }
 
     /**
