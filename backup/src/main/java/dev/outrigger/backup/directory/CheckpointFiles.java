@@ -30,19 +30,19 @@ final class CheckpointFiles {
     private final List<String> warnings = new ArrayList<>();
     private final List<HardLinks.Candidate> linkedFiles = new ArrayList<>();
 
-    /** @param copiesAll whether the last snapshot was stale */
+    /** @param stale of the last snapshot */
     CheckpointFiles(
             DirectoryTablesBuilder settings,
             LiveTable table,
             CheckpointDirectory directory,
             LiveSurvey live,
             FileCopier copier,
-            boolean copiesAll) {
+            StaleFiles stale) {
         this.settings = settings;
         this.table = table;
         this.directory = directory;
         this.live = live;
-        this.links = new CheckpointLinks(settings, table, directory, copier, copiesAll);
+        this.links = new CheckpointLinks(settings, table, directory, copier, stale);
     }
 
     /** Makes the copy what a restore will bring back, and safe for the fingerprint to open. */
@@ -102,8 +102,16 @@ final class CheckpointFiles {
         OptionalLong ends = link.isPresent() ? OptionalLong.of(link.get().ends()) : OptionalLong.empty();
         LiveTable owner = table;
         Path copy = directory.copy;
-        return new ShardFile(
-                file.name(), file.bytes(), () -> new SnapshotInputStream(owner, file, copy.resolve(file.name()), ends));
+        ShardFile.Opener opener = link.isPresent() && isLive(file) && settings.isImmutable(file.name())
+                ? new ImmutableLink(owner, file, copy, ImmutableLink.BY_NAME, ends)
+                : () -> new SnapshotInputStream(owner, file, copy.resolve(file.name()), ends);
+        return new ShardFile(file.name(), file.bytes(), opener);
+    }
+
+    /** A file with two names may also be a copy that the engine has linked. */
+    private boolean isLive(LiveFile file) {
+        Object identity = file.identity();
+        return identity != null && live.hasFile(identity);
     }
 
     private Listing read() throws IOException {

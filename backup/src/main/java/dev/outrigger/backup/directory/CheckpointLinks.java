@@ -3,7 +3,8 @@ package dev.outrigger.backup.directory;
 import static dev.outrigger.backup.internal.host.TableException.quoted;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import dev.outrigger.backup.directory.OpenFiles.Use;
+import dev.outrigger.backup.internal.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.UnixFile;
@@ -30,7 +31,7 @@ import java.util.Optional;
  *   open for appending or empty                    only for a fingerprint, which must see what the backup gets, and opens lock files
  * </pre>
  *
- * <p>All links are replaced if the last snapshot was stale. Used by one thread, once.
+ * <p>If the last snapshot was stale, only the links to immutable and unchanged files stay. Used by one thread, once.
  */
 final class CheckpointLinks {
 
@@ -38,7 +39,7 @@ final class CheckpointLinks {
     private final LiveTable table;
     private final CheckpointDirectory directory;
     private final FileCopier copier;
-    private final boolean copiesAll;
+    private final StaleFiles lastStale;
     private final Map<String, Link> kept = new HashMap<>();
 
     /** @param ends see {@link SnapshotInputStream#checksumOfEnds} */
@@ -49,12 +50,12 @@ final class CheckpointLinks {
             LiveTable table,
             CheckpointDirectory directory,
             FileCopier copier,
-            boolean copiesAll) {
+            StaleFiles lastStale) {
         this.settings = settings;
         this.table = table;
         this.directory = directory;
         this.copier = copier;
-        this.copiesAll = copiesAll;
+        this.lastStale = lastStale;
     }
 
     /** Replaces the links that cannot stay, and remembers the others. */
@@ -82,7 +83,8 @@ final class CheckpointLinks {
         boolean isOverwritten = settings.changedInPlace.test(file.name())
                 || ((use.writes() || use.maps()) && !settings.appendOnly.test(file.name()));
         boolean disturbsFingerprint = settings.fingerprint.isPresent() && (file.bytes() == 0 || !use.equals(Use.NONE));
-        if (copiesAll || use.locks() || isOverwritten || disturbsFingerprint) {
+        boolean isTrusted = lastStale.isEmpty() || lastStale.spares(file, settings.isImmutable(file.name()), use);
+        if (!isTrusted || use.locks() || isOverwritten || disturbsFingerprint) {
             replace(file);
         } else {
             long ends = file.bytes() == 0 ? 0 : read(file, in -> SnapshotInputStream.checksumOfEnds(in, file.bytes()));
@@ -133,7 +135,7 @@ final class CheckpointLinks {
     }
 
     private StaleSnapshotException stale(LiveFile file) {
-        table.isStale.set(true);
+        table.staleFiles.add(file);
         return new StaleSnapshotException(file.name());
     }
 

@@ -76,19 +76,20 @@ final class CheckpointRun {
 
     /** Called once, by the thread of the backup. */
     DirectorySnapshot take() throws Exception {
-        boolean copiesAll = table.isStale.getAndSet(false);
+        StaleFiles stale = table.staleFiles.take();
         LiveSurvey live = new LiveSurvey(table.directory, settings);
         live.read();
         FileCopier copier = new FileCopier(settings.volume.apply(temporary));
         space.begin(copier, live.bytes());
         CheckpointDirectory directory = CheckpointDirectory.create(temporary, settings.process);
-        CheckpointFiles files = new CheckpointFiles(settings, table, directory, live, copier, copiesAll);
+        CheckpointFiles files = new CheckpointFiles(settings, table, directory, live, copier, stale);
         long begin = settings.nanoTime.getAsLong();
         Thread worker;
         try {
+            table.measureClock(directory.root);
             worker = start(new Thread(
                     () -> work(directory, () -> write(directory, live, files)), "outrigger-checkpoint"));
-        } catch (OutOfMemoryError e) { // The system has no thread left.
+        } catch (IOException | OutOfMemoryError e) { // The system may have no thread left.
             directory.delete();
             throw e;
         }

@@ -81,10 +81,22 @@ record DirectorySnapshot(
     @Override
     public void close() throws IOException {
         try {
+            if (!table.staleFiles.isEmpty()) {
+                noteChangedFiles();
+            }
             table.guard.release(); // First, since NFS cannot delete a directory with a file that is open.
         } finally {
             FileTree.delete(links);
             table.openSnapshots.decrementAndGet();
+        }
+    }
+
+    /** The backup has stopped at the first file that had changed. The next snapshot must not link the others again. */
+    private void noteChangedFiles() {
+        for (ShardFile file : files) {
+            if (file.opener() instanceof ImmutableLink link && link.isChanged()) {
+                table.staleFiles.add(link.file());
+            }
         }
     }
 

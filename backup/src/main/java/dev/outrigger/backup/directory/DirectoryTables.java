@@ -49,7 +49,8 @@ import java.util.concurrent.locks.Lock;
  *
  * <ul>
  *   <li>A snapshot links the files whose bytes cannot change, and copies the others. If the host has a file locked or open for writing, the
- *       table is closed meanwhile. If a linked file changes all the same, the backup takes another snapshot that copies all files.
+ *       table is closed meanwhile. If a linked file changes all the same, the backup takes another snapshot. That one copies all files
+ *       except those that are {@linkplain DirectoryTablesBuilder#immutable immutable} and unchanged.
  *   <li>With a {@linkplain DirectoryTablesBuilder#checkpoint checkpoint}, the engine writes the snapshot instead, and keeps running.
  *   <li>A restored table replaces the old one with two renames while the host has closed it. If the process ends in between, the next
  *       {@linkplain DirectoryTablesBuilder#open() start} puts the old table back, and the restore continues. If the host cannot open the

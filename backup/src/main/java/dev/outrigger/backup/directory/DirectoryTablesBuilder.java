@@ -20,7 +20,8 @@ import java.util.function.Predicate;
  *
  * <p>No setting is required. With the defaults, a snapshot closes its table, links or copies the files, and opens the
  * table again. {@link #writeLock}, {@link #appendOnly} and {@link #excluded} shorten the time for which the host's
- * writes wait. With {@link #checkpoint}, the engine takes the snapshot itself and keeps running.
+ * writes wait. With {@link #checkpoint}, the engine takes the snapshot itself and keeps running. With
+ * {@link #immutable}, an incremental backup skips the files that it has read before.
  *
  * <p>Each method replaces the value of an earlier call, and nothing is opened before {@link #open()}. A builder is not
  * thread-safe.
@@ -38,6 +39,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
     Optional<Function<? super TableName, ? extends Lock>> writeLock = Optional.empty();
     Predicate<String> changedInPlace = file -> false;
     Predicate<String> appendOnly = file -> false;
+    Predicate<String> immutable = file -> false;
     Optional<Predicate<String>> tables = Optional.empty();
     Path process = Path.of("/proc/self"); // Tests stand in for other systems with another one.
     Predicate<String> excluded = file -> false;
@@ -145,6 +147,29 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
     }
 
     /**
+     * Names the files that never change once the host has written and closed them, such as the table files of RocksDB.
+     * The host may rename, replace or delete them. An incremental backup skips such a file if this process has read it
+     * before, and it still has the same device, inode, length, modification time and first and last 4 KiB. This also
+     * applies to the hard links in a {@link #checkpoint}.
+     *
+     * <p>Default: no file is named, and each backup reads all files.
+     *
+     * <p>A file is read again if it was less than 2 seconds old or open for writing at its last reading. Files below
+     * 1 MiB and files that the snapshot copies are always read, and so are all files on other systems than Linux. Each
+     * backup also reads a share of the others, so that a wrong declaration shows within 30 backups. Until then, backups
+     * have the old content.
+     *
+     * <p>This does not apply to a file that {@link #changedInPlace} names too. A file that {@link #appendOnly} names
+     * too may grow. It is linked as that method says, and skipped once it is closed and has stopped growing.
+     *
+     * @param isImmutable receives the path of a file within its table, with {@code /} as the separator
+     */
+    public DirectoryTablesBuilder immutable(Predicate<String> isImmutable) {
+        this.immutable = requireNonNull(isImmutable, "isImmutable");
+        return this;
+    }
+
+    /**
      * Says which directories in the root are tables. Use this if the root has other directories too, such as one for
      * logs. Those are neither backed up nor replaced by a restore.
      *
@@ -195,6 +220,10 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
     public DirectoryTablesBuilder fingerprint(DirectoryTables.Fingerprint newFingerprint) {
         this.fingerprint = Optional.of(requireNonNull(newFingerprint, "newFingerprint"));
         return this;
+    }
+
+    boolean isImmutable(String file) {
+        return immutable.test(file) && !changedInPlace.test(file);
     }
 
     Optional<String> fingerprintOf(Path table) throws Exception {

@@ -1,10 +1,14 @@
 package dev.outrigger.backup.directory;
 
+import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,8 +32,7 @@ final class LiveTable {
     final Reopening reopening;
     final UnclosedFiles unclosed;
 
-    /** Whether a linked file of the last snapshot was changed, so that the next one copies all files. */
-    final AtomicBoolean isStale = new AtomicBoolean();
+    final StaleFiles staleFiles = new StaleFiles();
 
     /** Their links are second names of the files too. */
     final AtomicInteger openSnapshots = new AtomicInteger();
@@ -40,6 +43,7 @@ final class LiveTable {
     private final Path realDirectory;
     private final DirectoryTablesBuilder settings;
     private final AtomicBoolean isClosingExplained = new AtomicBoolean();
+    private volatile Duration clockOffset = Duration.ZERO;
 
     // Guarded by this.
     private Optional<OpenFiles> mappings = Optional.empty();
@@ -62,6 +66,21 @@ final class LiveTable {
             return Objects.requireNonNullElse(first.getRoot(), first);
         }
         return tables.stream().allMatch(table -> table.realDirectory.equals(first)) ? first : first.resolveSibling("");
+    }
+
+    /**
+     * Compares the clock of the file system with this machine's. That of a file server can differ.
+     *
+     * @param created a directory on the file system of the table, which has just been created
+     */
+    void measureClock(Path created) throws IOException {
+        Instant ofFileSystem = Files.getLastModifiedTime(created).toInstant();
+        clockOffset = Duration.between(Instant.now(), ofFileSystem);
+    }
+
+    /** Returns how far the clock of the file system was ahead of this machine's at the last snapshot. */
+    Duration clockOffset() {
+        return clockOffset;
     }
 
     /** Tells whether the host has mapped a file for writing. */

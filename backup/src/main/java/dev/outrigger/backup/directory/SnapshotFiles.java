@@ -2,7 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static dev.outrigger.backup.internal.host.TableException.quoted;
 
-import dev.outrigger.backup.directory.OpenFiles.Use;
+import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.file.internal.FileFailures;
@@ -34,7 +34,8 @@ import java.util.OptionalLong;
  *   any other                                     linked
  * </pre>
  *
- * <p>A file is also copied if it cannot be linked, or the last snapshot was stale. Used by one thread, once.
+ * <p>A file is also copied if it cannot be linked, or if the last snapshot was stale and the file is not immutable and unchanged. Used
+ * by one thread, once.
  */
 final class SnapshotFiles extends TableVisitor {
 
@@ -44,6 +45,7 @@ final class SnapshotFiles extends TableVisitor {
     private final LiveTable table;
     private final Links links;
     private final SnapshotMoment moment;
+    private final StaleFiles stale;
     private final boolean isClosed;
     private final List<ShardFile> files = new ArrayList<>();
     private final List<LiveFile> toCopy = new ArrayList<>();
@@ -51,13 +53,19 @@ final class SnapshotFiles extends TableVisitor {
 
     /** @param isClosed whether the host has closed the table */
     SnapshotFiles(
-            DirectoryTablesBuilder settings, LiveTable table, Links links, SnapshotMoment moment, boolean isClosed) {
+            DirectoryTablesBuilder settings,
+            LiveTable table,
+            Links links,
+            SnapshotMoment moment,
+            StaleFiles stale,
+            boolean isClosed) {
         super(table.directory, settings);
         this.collected = new SnapshotAttributes(links);
         this.settings = settings;
         this.table = table;
         this.links = links;
         this.moment = moment;
+        this.stale = stale;
         this.isClosed = isClosed;
     }
 
@@ -117,10 +125,12 @@ final class SnapshotFiles extends TableVisitor {
         boolean isOverwritten = isInPlace || (!isDeclared && (use.writes() || use.maps()));
         LiveFile file = LiveFile.of(name, attributes, !isOverwritten && (isDeclared || use.appends()));
         boolean isRecent = moment.isRecent(file);
-        boolean mayLink = !moment.copiesAll() && !use.locks() && !isOverwritten && (file.grows() || !isRecent);
+        boolean isImmutable = !isInPlace && settings.immutable.test(name);
+        boolean isTrusted = !moment.copiesAll() || stale.spares(file, isImmutable, use);
+        boolean mayLink = isTrusted && !use.locks() && !isOverwritten && (file.grows() || !isRecent);
         OptionalInt link = mayLink ? links.link(path, file.identity()) : OptionalInt.empty();
         if (link.isPresent()) {
-            addLinked(file, link.getAsInt(), file.grows() && (isRecent || !use.equals(Use.NONE)));
+            addLinked(file, link.getAsInt(), file.grows() && (isRecent || !use.equals(Use.NONE)), isImmutable);
         } else {
             toCopy.add(file);
         }
@@ -168,17 +178,17 @@ final class SnapshotFiles extends TableVisitor {
                                 + " and so does excluded if the file is not needed");
     }
 
-    private void addLinked(LiveFile file, int number, boolean isActive) throws IOException {
+    private void addLinked(LiveFile file, int number, boolean isActive, boolean isImmutable) throws IOException {
         OptionalLong ends = isActive
                 ? OptionalLong.of(read(file, in -> SnapshotInputStream.checksumOfEnds(in, file.bytes())))
                 : OptionalLong.empty();
         // Local variables, so that the files of an open snapshot do not keep this object.
         LiveTable live = table;
         Path directory = links.directory;
-        files.add(new ShardFile(
-                file.name(),
-                file.bytes(),
-                () -> new SnapshotInputStream(live, file, Links.path(directory, number), ends)));
+        ShardFile.Opener opener = isImmutable
+                ? new ImmutableLink(live, file, directory, number, ends)
+                : () -> new SnapshotInputStream(live, file, Links.path(directory, number), ends);
+        files.add(new ShardFile(file.name(), file.bytes(), opener));
     }
 
     private void requireSpace() throws IOException {

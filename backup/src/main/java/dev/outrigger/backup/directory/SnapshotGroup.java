@@ -1,7 +1,9 @@
 package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableDescription;
@@ -34,6 +36,7 @@ final class SnapshotGroup implements Closeable {
     private final DirectoryTablesBuilder settings;
     private final List<LiveTable> tables;
     private final boolean copiesAll;
+    private final Map<LiveTable, StaleFiles> staleFiles = new HashMap<>();
 
     /** The directories that no caller has yet. */
     private final Map<LiveTable, Links> begun = new LinkedHashMap<>();
@@ -42,19 +45,19 @@ final class SnapshotGroup implements Closeable {
     SnapshotGroup(DirectoryTablesBuilder settings, List<LiveTable> tables) {
         this.settings = settings;
         this.tables = tables;
-        this.copiesAll = tables.stream().anyMatch(table -> table.isStale.get());
+        this.copiesAll = tables.stream().anyMatch(table -> !table.staleFiles.isEmpty());
     }
 
     /** Links the files while the host writes. {@link #take} then finds most links, and takes a sixth of the time. */
     void begin(Path temporary) throws IOException {
         for (LiveTable table : tables) {
-            table.isStale.set(false); // Also if this snapshot fails, perhaps because the copies do not fit.
+            // They are forgotten also if this snapshot fails, perhaps because the copies do not fit.
+            staleFiles.put(table, table.staleFiles.take());
             Links links = new Links(Files.createTempDirectory(temporary, ""));
             begun.put(table, links);
+            table.measureClock(links.directory);
             try {
-                if (!copiesAll) {
-                    linkEarly(table, links);
-                }
+                linkEarly(table, links);
             } catch (IOException | RuntimeException e) {
                 LOG.debug(
                         "The files of table {} are linked under the lock, where this fails only that table",
@@ -76,7 +79,7 @@ final class SnapshotGroup implements Closeable {
                 if (!hasOwnLinks && !table.hasAliases && hasSecondName(file)) {
                     table.hasAliases = true;
                 }
-                if (!settings.changedInPlace.test(name)) {
+                if (copiesAll ? settings.isImmutable(name) : !settings.changedInPlace.test(name)) {
                     links.linkEarly(file);
                 }
             }
@@ -170,7 +173,8 @@ final class SnapshotGroup implements Closeable {
                     .examine(table.name, moment.open())
                     .ifPresent(found -> warnings.add(found.describe() + ". This backup may lack the latest writes"));
         }
-        SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, isClosed);
+        StaleFiles stale = requireNonNull(staleFiles.get(table));
+        SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, stale, isClosed);
         List<ShardFile> files = visitor.take();
         if (!visitor.excludedNames.isEmpty()) {
             warnings.add("excluded from table " + table.name + ": " + visitor.excludedNames);

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.FileEnds;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.file.internal.FileFailures;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.zip.CRC32C;
 /** Reads a linked file up to its length at the moment of the snapshot, and fails if the host has changed these bytes. */
 final class SnapshotInputStream extends BlockInputStream {
 
-    private static final int END_BYTES = 4096;
     private static final int MAX_CHECKS = 100;
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -43,16 +43,7 @@ final class SnapshotInputStream extends BlockInputStream {
 
     /** Returns a checksum of the first and the last bytes. It shows a log that was cut and has grown again, or has got another header. */
     static long checksumOfEnds(InputStream in, long bytes) throws IOException {
-        CRC32C checksum = new CRC32C();
-        long head = Math.min(END_BYTES, bytes);
-        checksum.update(in.readNBytes((int) head));
-        in.skipNBytes(tailBegin(bytes) - head);
-        checksum.update(in.readNBytes((int) (bytes - tailBegin(bytes))));
-        return checksum.getValue();
-    }
-
-    private static long tailBegin(long bytes) {
-        return Math.max(Math.min(END_BYTES, bytes), bytes - END_BYTES);
+        return FileEnds.read(in, bytes).checksum();
     }
 
     @Override
@@ -70,8 +61,8 @@ final class SnapshotInputStream extends BlockInputStream {
             throw stale();
         }
         if (expectedEnds.isPresent()) {
-            ends.update(buffer, offset, within(END_BYTES - position, count));
-            int beforeTail = within(Math.max(END_BYTES, tailBegin(file.bytes())) - position, count);
+            ends.update(buffer, offset, within(FileEnds.END_BYTES - position, count));
+            int beforeTail = within(Math.max(FileEnds.END_BYTES, FileEnds.tailBegin(file.bytes())) - position, count);
             ends.update(buffer, offset + beforeTail, count - beforeTail);
         }
         position += count;
@@ -109,7 +100,7 @@ final class SnapshotInputStream extends BlockInputStream {
     }
 
     private StaleSnapshotException stale() {
-        table.isStale.set(true);
+        table.staleFiles.add(file);
         return new StaleSnapshotException(file.name());
     }
 }

@@ -2,8 +2,9 @@ package dev.outrigger.backup.directory;
 
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.outrigger.backup.internal.disk.OpenFileSurvey;
+import dev.outrigger.backup.internal.disk.OpenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,12 +14,11 @@ import java.nio.file.Path;
  *
  * @param open before any table was closed
  * @param now the time of the file system in nanoseconds. That of a file server can differ from the time of this machine
- * @param copiesAll whether nothing is linked
+ * @param copiesAll whether the last snapshot of one of the tables was stale, so that only immutable files are linked
  */
 record SnapshotMoment(OpenFiles open, long now, boolean copiesAll, FileCopier copier) {
 
-    /** Some file systems count in steps of this length. A later change of an older file therefore changes its time. */
-    private static final long RECENT_NANOS = SECONDS.toNanos(2);
+    private static final long RECENT_NANOS = OpenFileSurvey.MIN_AGE_NANOS;
 
     /** To close a table takes time, and changes files. Later times are those of a wrong clock. */
     private static final long CLOSING_NANOS = HOURS.toNanos(1);

@@ -1,6 +1,8 @@
-package dev.outrigger.backup.directory;
+package dev.outrigger.backup.internal.disk;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,9 +17,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,7 +31,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** How this process uses the files below a directory at one moment, as proc(5) of Linux tells it. To find that out opens none of them. */
-final class OpenFiles {
+public final class OpenFiles {
 
     private static final int ACCESS_MODE = 03;
     private static final int O_APPEND = 02000;
@@ -61,9 +66,9 @@ final class OpenFiles {
      * @param maps it is mapped for writing
      * @param locks it has a POSIX lock. Locks of other kinds survive that another descriptor is closed
      */
-    record Use(boolean appends, boolean writes, boolean maps, boolean locks) {
+    public record Use(boolean appends, boolean writes, boolean maps, boolean locks) {
 
-        static final Use NONE = new Use(false, false, false, false);
+        public static final Use NONE = new Use(false, false, false, false);
 
         Use and(Use other) {
             return new Use(appends || other.appends, writes || other.writes, maps || other.maps, locks || other.locks);
@@ -82,7 +87,7 @@ final class OpenFiles {
      * @param directory a real path
      * @throws IOException if the system tells it, but not now: then nothing may be assumed
      */
-    static OpenFiles read(Path process, Path directory) throws IOException {
+    public static OpenFiles read(Path process, Path directory) throws IOException {
         OpenFiles open = readMappings(process, directory);
         if (open.isKnown) {
             open.readDescriptors(directory);
@@ -91,7 +96,7 @@ final class OpenFiles {
     }
 
     /** Reads only which files are open. */
-    static OpenFiles readDescriptors(Path process, Path directory) throws IOException {
+    public static OpenFiles readDescriptors(Path process, Path directory) throws IOException {
         OpenFiles open = new OpenFiles(process);
         if (open.isKnown) {
             open.readDescriptors(directory);
@@ -100,7 +105,7 @@ final class OpenFiles {
     }
 
     /** Reads only which files are mapped. */
-    static OpenFiles readMappings(Path process, Path directory) throws IOException {
+    public static OpenFiles readMappings(Path process, Path directory) throws IOException {
         OpenFiles open = new OpenFiles(process);
         if (open.isKnown) {
             open.readMappings(directory);
@@ -112,38 +117,83 @@ final class OpenFiles {
      * Tells whether a file below a directory is open or mapped, even if it is only read, or deleted. Returns false if the system does not
      * tell it.
      */
-    static boolean isAnyOpen(Path process, Path directory) throws IOException {
+    public static boolean isAnyOpen(Path process, Path directory) throws IOException {
         return read(process, directory).hasAny;
     }
 
     /** Tells whether a file below a directory is mapped, even if it is only read. Returns false if the system does not tell it. */
-    static boolean isAnyMapped(Path process, Path directory) throws IOException {
+    public static boolean isAnyMapped(Path process, Path directory) throws IOException {
         return readMappings(process, directory).hasAny;
     }
 
+    /**
+     * Returns the inodes of the files that are open or mapped for writing, in any directory and under any name, even a deleted one. Leaves
+     * out the devices, because to ask for them would block on a hung mount. Empty if the system does not tell what is open.
+     */
+    static Optional<Set<Long>> readWrittenInodes(Path process) throws IOException {
+        OpenFiles open = new OpenFiles(process);
+        if (!open.isKnown) {
+            return Optional.empty();
+        }
+        Set<Long> inodes = new HashSet<>();
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(process.resolve("fd"))) {
+            for (Path descriptor : all) {
+                try {
+                    if (isWritableFile(descriptor)) {
+                        inodes.add(open.inodeOf(descriptor));
+                    }
+                } catch (IOException e) {
+                    throwUnlessClosed(descriptor, e);
+                }
+            }
+        }
+        // After the descriptors, since a host maps a file before it closes it.
+        open.forEachMapping(line -> {
+            if (isSharedAndWritable(line)) {
+                inodes.add(Long.parseUnsignedLong(fieldsOf(line)[FIELDS_BEFORE_PATH - 1]));
+            }
+        });
+        return Optional.of(inodes);
+    }
+
+    /** The permissions of the link show the access mode, so a file that is only read costs one system call. Sockets have no path. */
+    private static boolean isWritableFile(Path descriptor) throws IOException {
+        return Files.getPosixFilePermissions(descriptor, NOFOLLOW_LINKS).contains(OWNER_WRITE)
+                && Files.readSymbolicLink(descriptor).isAbsolute();
+    }
+
+    private long inodeOf(Path descriptor) throws IOException {
+        for (String line : detailsOf(descriptor)) {
+            if (line.startsWith("ino:")) {
+                return Long.parseUnsignedLong(line.substring("ino:".length()).strip());
+            }
+        }
+        return (long) Files.getAttribute(descriptor, "unix:ino"); // Older kernels lack that line.
+    }
+
     /** Returns false if the system does not tell what is open. */
-    boolean isKnown() {
+    public boolean isKnown() {
         return isKnown;
     }
 
     /** Returns how many descriptors of any kind the process has. */
-    int descriptorCount() {
+    public int descriptorCount() {
         return descriptorCount;
     }
 
     /** Returns how many descriptors the process may have, or the largest number if the system does not tell it. */
-    long descriptorLimit() throws IOException {
+    public long descriptorLimit() throws IOException {
         Path limits = process.resolve("limits");
         Matcher line = DESCRIPTOR_LIMIT.matcher(Files.isReadable(limits) ? Files.readString(limits, ISO_8859_1) : "");
         return line.find() ? Long.parseLong(line.group(1)) : Long.MAX_VALUE;
     }
 
-    Use of(@Nullable Object file) {
+    public Use of(@Nullable Object file) {
         return file == null ? Use.NONE : uses.getOrDefault(file, Use.NONE);
     }
 
     /** Tells whether a file is locked now by a descriptor that it had. To read all descriptors for each of many tables would take too long. */
-    boolean isStillLocked(@Nullable Object file) throws IOException {
+    public boolean isStillLocked(@Nullable Object file) throws IOException {
         for (Path descriptor : file == null ? List.<Path>of() : descriptors.getOrDefault(file, List.of())) {
             try {
                 if (useOf(descriptor).locks() && identityOf(descriptor).equals(file)) {
@@ -162,7 +212,7 @@ final class OpenFiles {
      *
      * @param directory a real path, to which the results are relative
      */
-    SortedSet<String> stillWritten(Path directory) throws IOException {
+    public SortedSet<String> stillWritten(Path directory) throws IOException {
         SortedSet<String> files = new TreeSet<>();
         String prefix = directory + "/";
         for (List<Path> ofFile :
@@ -222,10 +272,9 @@ final class OpenFiles {
     }
 
     private Use useOf(Path descriptor) throws IOException {
-        Path details = process.resolve("fdinfo").resolve(descriptor.getFileName());
         int flags = 0;
         boolean locks = false;
-        for (String line : Files.readAllLines(details, ISO_8859_1)) {
+        for (String line : detailsOf(descriptor)) {
             if (line.startsWith("flags:")) {
                 flags = Integer.parseUnsignedInt(
                         line.substring("flags:".length()).strip(), 8);
@@ -237,20 +286,44 @@ final class OpenFiles {
         return new Use(writable && appending, writable && !appending, false, locks);
     }
 
+    private List<String> detailsOf(Path descriptor) throws IOException {
+        return Files.readAllLines(process.resolve("fdinfo").resolve(descriptor.getFileName()), ISO_8859_1);
+    }
+
     private void readMappings(Path directory) throws IOException {
+        String below = " " + directory + "/";
+        forEachMapping(line -> {
+            hasAny |= line.contains(below);
+            if (isSharedAndWritable(line)) {
+                addMapping(fieldsOf(line), directory);
+            }
+        });
+    }
+
+    @FunctionalInterface
+    private interface LineAction {
+
+        void accept(String line) throws IOException;
+    }
+
+    private void forEachMapping(LineAction action) throws IOException {
         Charset names = Charset.forName(
                 System.getProperty("sun.jnu.encoding", Charset.defaultCharset().name()));
-        String below = " " + directory + "/";
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(Files.newInputStream(process.resolve("maps")), names))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                hasAny |= line.contains(below);
-                int permissions = line.indexOf(' ') + 1;
-                if (line.startsWith("w", permissions + 1) && line.startsWith("s", permissions + 3)) {
-                    addMapping(line.split(" +", FIELDS_BEFORE_PATH + 1), directory);
-                }
+                action.accept(line);
             }
         }
+    }
+
+    private static boolean isSharedAndWritable(String mapping) {
+        int permissions = mapping.indexOf(' ') + 1;
+        return mapping.startsWith("w", permissions + 1) && mapping.startsWith("s", permissions + 3);
+    }
+
+    private static String[] fieldsOf(String mapping) {
+        return mapping.split(" +", FIELDS_BEFORE_PATH + 1);
     }
 
     private void addMapping(String[] fields, Path directory) throws IOException {

@@ -1,0 +1,73 @@
+package dev.outrigger.backup.directory;
+
+import dev.outrigger.backup.internal.disk.FileEnds;
+import dev.outrigger.backup.internal.disk.FileIdentity;
+import dev.outrigger.backup.internal.disk.ImmutableFile;
+import dev.outrigger.backup.internal.disk.OpenFileSurvey;
+import dev.outrigger.backup.spi.ShardFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Opens a snapshot's hard link to a live file that the host has declared immutable. A copy never gets this opener: it may get the inode of
+ * an earlier copy, and its time says nothing about the live file. Has no path of its own, because there can be a million.
+ *
+ * @param directory of the snapshot
+ * @param number of the link, see {@link Links}; or {@link #BY_NAME}
+ * @param ends the {@linkplain FileEnds#checksum checksum} at the moment of the snapshot, if it was taken
+ */
+record ImmutableLink(LiveTable table, LiveFile file, Path directory, int number, OptionalLong ends)
+        implements ShardFile.Opener, ImmutableFile {
+
+    /** The link has the name of the file, as in a checkpoint. */
+    static final int BY_NAME = 0;
+
+    @Override
+    public InputStream open() throws IOException {
+        return new SnapshotInputStream(table, file, link(), ends);
+    }
+
+    /** Makes the checks of {@link SnapshotInputStream}, which a skipped file never passes through. */
+    @Override
+    public Optional<FileIdentity> identity() {
+        try {
+            FileEnds now = readEnds();
+            if ((ends.isPresent() && ends.getAsLong() != now.checksum()) || table.isMapped(file)) {
+                return Optional.empty();
+            }
+            return FileIdentity.of(link(), file.bytes(), now).filter(found -> found.modifiedNanos() == file.modified());
+        } catch (IOException e) {
+            return Optional.empty(); // The read that follows reports it.
+        }
+    }
+
+    private FileEnds readEnds() throws IOException {
+        InputStream in = table.guard.open(link(), file);
+        try {
+            return FileEnds.read(in, file.bytes());
+        } finally {
+            table.guard.closeLater(in, table, file);
+        }
+    }
+
+    @Override
+    public boolean isAtRest(FileIdentity identity, OpenFileSurvey survey) {
+        return survey.isAtRest(identity, table.clockOffset());
+    }
+
+    /** Tells whether length or time show a change since the snapshot. Opens no file. */
+    boolean isChanged() {
+        try {
+            return file.isChanged(link());
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    private Path link() {
+        return number == BY_NAME ? directory.resolve(file.name()) : Links.path(directory, number);
+    }
+}
