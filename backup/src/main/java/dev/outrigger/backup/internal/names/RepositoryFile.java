@@ -16,6 +16,7 @@ public sealed interface RepositoryFile
                 .or(() -> MarkerName.of(name))
                 .or(() -> VerificationName.of(name))
                 .or(() -> IndexEntry.parse(name))
+                .or(() -> ChangeRecordName.of(name))
                 .or(() -> DroppedTableName.of(name))
                 .or(() -> HoldName.of(name))
                 .or(() -> InterimName.of(name))
@@ -46,6 +47,7 @@ public sealed interface RepositoryFile
     sealed interface RecordName extends RepositoryFile
             permits BackupRecordName,
                     IndexEntry,
+                    ChangeRecordName,
                     DroppedTableName,
                     HoldName,
                     InterimName,

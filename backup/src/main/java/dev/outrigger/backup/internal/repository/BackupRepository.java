@@ -49,10 +49,11 @@ public final class BackupRepository implements AutoCloseable {
     private final Encryption encryption;
     private final DataFiles files;
     private final UnwrittenMarks unwrittenMarks;
+    private final WrittenChanges writtenChanges;
 
     /** @param store at the location; closed with the repository */
     public BackupRepository(Location location, ObjectStore store, ManifestSigner signer, Encryption encryption) {
-        this(location, store, signer, encryption, new UnwrittenMarks());
+        this(location, store, signer, encryption, new UnwrittenMarks(), new WrittenChanges());
     }
 
     BackupRepository(
@@ -60,7 +61,9 @@ public final class BackupRepository implements AutoCloseable {
             ObjectStore store,
             ManifestSigner signer,
             Encryption encryption,
-            UnwrittenMarks unwrittenMarks) {
+            UnwrittenMarks unwrittenMarks,
+            WrittenChanges writtenChanges) {
+        this.writtenChanges = writtenChanges;
         this.unwrittenMarks = unwrittenMarks;
         this.location = location;
         this.store = store;
@@ -144,6 +147,10 @@ public final class BackupRepository implements AutoCloseable {
 
     public VerificationRecords verifications() {
         return new VerificationRecords(store);
+    }
+
+    public ChangeRecords changes() {
+        return new ChangeRecords(this, writtenChanges);
     }
 
     public WriterIndex index() {

@@ -105,6 +105,13 @@ public final class DataFiles {
         return stored -> keys.decrypting(stored, file.recipients());
     }
 
+    /** Decrypts a small document with keys that this node {@linkplain #canRead has}. */
+    byte[] decrypt(byte[] stored, Recipients recipients) throws IOException {
+        return identities(recipients)
+                .decrypting(new ByteArrayInputStream(stored), recipients)
+                .readAllBytes();
+    }
+
     /** Writes the metadata of a table under a name that is free. */
     public Written writeMetadata(ObjectName name, byte[] document) throws IOException {
         byte[] content = recipients().encrypted(document);

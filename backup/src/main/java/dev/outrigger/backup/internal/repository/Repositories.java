@@ -29,6 +29,7 @@ public final class Repositories implements BackupRepository.Opener {
     private final String nodeId;
     private final boolean unconditionalAllowed;
     private final UnwrittenMarks unwrittenMarks = new UnwrittenMarks();
+    private final WrittenChanges writtenChanges = new WrittenChanges();
 
     /** The capabilities of each probed location. */
     private final Map<Location, StoreCapabilities> knownCapabilities = new ConcurrentHashMap<>();
@@ -95,8 +96,8 @@ public final class Repositories implements BackupRepository.Opener {
     /** Opens the repository at a location; the caller closes it. */
     public BackupRepository open(Location location) throws IOException, RejectedRequestException {
         try {
-            BackupRepository repository =
-                    new BackupRepository(location, opener.open(location), signer, encryption, unwrittenMarks);
+            BackupRepository repository = new BackupRepository(
+                    location, opener.open(location), signer, encryption, unwrittenMarks, writtenChanges);
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {
@@ -107,6 +108,11 @@ public final class Repositories implements BackupRepository.Opener {
     @Override
     public BackupRepository open(String location) throws IOException, RejectedRequestException {
         return open(parseLocation(location));
+    }
+
+    /** Returns how many change records this process has written. Does not block. */
+    public long writtenChanges() {
+        return writtenChanges.count();
     }
 
     /** Searches below a location for allowed ones that have backups, as long as there is time. */

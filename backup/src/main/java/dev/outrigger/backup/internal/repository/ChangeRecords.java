@@ -1,0 +1,101 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.names.ChangeRecordName;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** The {@linkplain ChangeRecordName change records} at one location. Only an operator removes one. Safe for use by many threads. */
+public final class ChangeRecords {
+
+    /** How many records are read for one answer. A bad disk can leave one for each shard of each backup. */
+    public static final int MAX_READ = 100;
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final BackupRepository repository;
+    private final WrittenChanges written;
+
+    ChangeRecords(BackupRepository repository, WrittenChanges written) {
+        this.repository = repository;
+        this.written = written;
+    }
+
+    /**
+     * Writes a new record durably, and logs a warning. The backup that has found the files calls this before it commits their shard, and
+     * before it forgets their old checksums. One call for all files of a shard with the same earlier backup keeps the records few.
+     *
+     * @throws IOException if the store fails; the shard must not be committed then
+     */
+    public void add(ChangedFiles files, RandomGenerator random) throws IOException {
+        ChangeRecord record = ChangeRecord.of(files);
+        LOG.warn(
+                "Backup {} has found that immutable files of table {}, shard {}, have changed since backup {}: {} ({} in all)",
+                files.foundBy().clientId(),
+                files.table(),
+                files.shard(),
+                files.earlier().clientId(),
+                record.files().paths(),
+                record.count());
+        ChangeRecordName name = newName(files, random);
+        repository.records().write(name, record.encode(repository.files().recipients()));
+        written.add(name, record);
+    }
+
+    private ChangeRecordName newName(ChangedFiles files, RandomGenerator random) throws IOException {
+        // The backup that has found the change has the new content, even if an earlier attempt of it had the old one.
+        List<IndexEntry> others = repository.index().entries(files.writer()).stream()
+                .filter(entry -> !entry.id().equals(files.foundBy()))
+                .toList();
+        long earlier = others.stream()
+                .filter(entry -> entry.id().equals(files.earlier()))
+                .mapToLong(IndexEntry::sequence)
+                .max()
+                .orElse(0);
+        return ChangeRecordName.create(files.writer(), files.table(), earlier, WriterIndex.next(others), random);
+    }
+
+    /** Tells whether a table has a record. Sends one listing, and reads no record. */
+    public boolean has(WriterName writer, TableName table) throws IOException {
+        return !list(writer, table).isEmpty();
+    }
+
+    /** Lists the records of a writer, ascending by table and earlier backup. */
+    public List<ChangeRecordName> list(WriterName writer) throws IOException {
+        return repository.records().list(ChangeRecordName.class, ChangeRecordName.prefix(writer));
+    }
+
+    /** Lists the records of a table, ascending by earlier backup. */
+    public List<ChangeRecordName> list(WriterName writer, TableName table) throws IOException {
+        return repository.records().list(ChangeRecordName.class, ChangeRecordName.prefix(writer, table));
+    }
+
+    /**
+     * Reads a record.
+     *
+     * @return empty if it is gone or unreadable
+     * @throws IOException if the store fails for other files too
+     */
+    public Optional<ChangeRecord> read(WriterName writer, ChangeRecordName name) throws IOException {
+        Optional<ChangeRecord> own = written.get(name);
+        if (own.isPresent()) {
+            return own;
+        }
+        Records records = repository.records();
+        try {
+            return records.read(name, ChangeRecord.MAX_BYTES)
+                    .flatMap(content -> ChangeRecord.decode(writer, content, repository.files()));
+        } catch (StoreException e) {
+            if (records.isCauseOf(e, name, ChangeRecord.MAX_BYTES)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}
