@@ -197,7 +197,9 @@ class ImmutableFilesTest {
         TableSnapshot snapshot = snapshot(kind);
         try (FileChannel channel = FileChannel.open(file, READ)) {
             channel.lock(0, 1, true);
-            assertThat(only(snapshot).identity()).isPresent().isEqualTo(only(snapshot).identity());
+            assertThat(only(snapshot).identity())
+                    .isPresent()
+                    .isEqualTo(only(snapshot).identity());
             snapshot.close();
 
             Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();

@@ -66,7 +66,8 @@ class FileIdentityTest {
         Path copy = Files.copy(file, directory.resolve("copy"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.setLastModifiedTime(copy, FileTime.from(TIME));
 
-        assertThat(identityOf(Files.createLink(directory.resolve("link"), file))).isEqualTo(before);
+        assertThat(identityOf(Files.createLink(directory.resolve("link"), file)))
+                .isEqualTo(before);
         assertThat(identityOf(copy)).isNotEqualTo(before);
         assertThat(before.device()).isEqualTo(Files.getAttribute(file, "unix:dev"));
     }
