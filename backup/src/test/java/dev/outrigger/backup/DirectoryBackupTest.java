@@ -174,7 +174,8 @@ class DirectoryBackupTest {
         assertThat(warningsOf(backup))
                 .singleElement()
                 .asString()
-                .startsWith("table orders needed a second snapshot, which copies all files: file: '1.db' was changed");
+                .startsWith("table orders needed a second snapshot, which copies all files"
+                        + " except unchanged immutable ones: file: '1.db' was changed");
         assertThat(TestFiles.list(root).stream().filter(file -> file.toString().endsWith(".tar.zst")))
                 .hasSize(3);
         for (String table : List.of("accounts", "orders", "users")) {

@@ -87,7 +87,8 @@ final class BackupTables {
                 attempt.size().add(table, 0, 0); // It has failed if its size is still unknown.
                 attempt.lock().recordIfDue(requested.size());
             } catch (StaleSnapshotException e) {
-                attempt.warn("table " + table + " needed a second snapshot, which copies all files: " + e.getMessage());
+                attempt.warn("table " + table + " needed a second snapshot, which copies all files"
+                        + " except unchanged immutable ones: " + e.getMessage());
                 // What was written stays until the backup is decided: a later attempt may have taken it over.
                 List<TableName> again = snapshots.retake(table, attempt.context());
                 again.forEach(done::remove);
