@@ -23,6 +23,9 @@ public sealed interface MaintenanceRequest {
     /** Everything at a location. */
     record All(Location location, boolean dryRun) implements MaintenanceRequest {}
 
+    /** Everything at a location, in a cleanup that no operator has requested. Releases before 0.5.0 read it as {@link All}. */
+    record Routine(Location location) implements MaintenanceRequest {}
+
     /** A backup of this node has just ended. The backups of its writer are enough, if all were looked at lately. */
     record AfterBackup(Location location) implements MaintenanceRequest {}
 
@@ -49,12 +52,17 @@ public sealed interface MaintenanceRequest {
 
     default String encode() {
         return new String(
-                JsonWriter.object(json -> json.field("location", location().toString())
-                        .field("backup_id", backup().map(BackupId::value).orElse(null))
-                        .field("unfinished", this instanceof Unfinished)
-                        .optionalObject("selection", selection(), (fields, selected) -> selected.write(fields))
-                        .field("dry_run", dryRun())
-                        .field("after_backup", this instanceof AfterBackup)),
+                JsonWriter.object(json -> {
+                    json.field("location", location().toString())
+                            .field("backup_id", backup().map(BackupId::value).orElse(null))
+                            .field("unfinished", this instanceof Unfinished)
+                            .optionalObject("selection", selection(), (fields, selected) -> selected.write(fields))
+                            .field("dry_run", dryRun())
+                            .field("after_backup", this instanceof AfterBackup);
+                    if (this instanceof Routine) { // Other payloads are compared with those of earlier releases.
+                        json.field("routine", true);
+                    }
+                }),
                 UTF_8);
     }
 
@@ -70,6 +78,9 @@ public sealed interface MaintenanceRequest {
         }
         if (json.has("selection")) {
             return new Selected(location, BackupSelection.read(json.object("selection")), dryRun);
+        }
+        if (json.optionalBoolean("routine").orElse(false)) {
+            return new Routine(location);
         }
         return json.optionalBoolean("after_backup").orElse(false)
                 ? new AfterBackup(location)

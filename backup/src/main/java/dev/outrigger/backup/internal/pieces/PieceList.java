@@ -71,8 +71,17 @@ public final class PieceList implements Closeable {
                 return new PieceList(shard, countLines(text, text.length), () -> new ByteArrayInputStream(text));
             }
         }
-        Source source = () -> new BufferedInputStream(stored.open(file.bytes()).orElseThrow(() -> missing(file)));
+        Source source = sourceOf(stored, file);
         return new PieceList(shard, checkAndCountLines(file, source), source);
+    }
+
+    /** Leaves all checks to {@link #next}, whose last call compares the hash. Such a list does not know its {@link #size}. */
+    static PieceList openUnchecked(ObjectStore store, ManifestShard shard) {
+        return new PieceList(shard, 0, sourceOf(StoredFile.of(store, shard.file().name()), shard.file()));
+    }
+
+    private static Source sourceOf(StoredFile stored, BackupFile file) {
+        return () -> new BufferedInputStream(stored.open(file.bytes()).orElseThrow(() -> missing(file)));
     }
 
     private static long checkAndCountLines(BackupFile file, Source source) throws IOException {

@@ -153,6 +153,11 @@ public final class PieceStore {
         return PieceList.open(lists, shard);
     }
 
+    /** Opens the list of a shard, and reads it only once. Its lines may be wrong until its end has been read. */
+    public PieceList listUnchecked(ManifestShard shard) {
+        return PieceList.openUnchecked(lists, shard);
+    }
+
     /** Looks for damage of one piece. */
     @FunctionalInterface
     public interface Check {
