@@ -20,6 +20,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Records;
 import dev.outrigger.backup.internal.retention.WriterBackup;
 import dev.outrigger.backup.internal.retention.WriterBackups;
+import dev.outrigger.backup.internal.series.ListReading;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -149,7 +150,7 @@ public final class BackupDeletion {
     /** Counts the files and pieces that a deletion of a backup would remove. Changes nothing. */
     public GcResult dryRun(BackupId id, JobControl control) throws IOException {
         BackupRepository unchanged = repository.dryRun();
-        RemovalReport report = new RemovalReport(context, unchanged, control);
+        RemovalReport report = new RemovalReport(context, unchanged, control, ListReading.ALWAYS);
         Optional<Manifest> manifest;
         try {
             manifest = repository.manifests().readOrMalformed(id);
@@ -213,7 +214,13 @@ public final class BackupDeletion {
      * @param series is swept even if none of them is in it
      */
     public GcResult finish(List<BackupId> ids, Optional<SeriesId> series, JobControl control) throws IOException {
-        RemovalReport report = new RemovalReport(context, repository, control);
+        return finish(ids, series, ListReading.ALWAYS, control);
+    }
+
+    /** @param reading tells where single pieces are removed now */
+    public GcResult finish(List<BackupId> ids, Optional<SeriesId> series, ListReading reading, JobControl control)
+            throws IOException {
+        RemovalReport report = new RemovalReport(context, repository, control, reading);
         series.ifPresent(report::alsoSweep);
         for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
             Map<BackupId, Optional<Deletion>> withoutFiles = new LinkedHashMap<>();

@@ -20,6 +20,7 @@ import dev.outrigger.backup.internal.repository.FileOwners;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.retention.BackupTotals;
+import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -120,7 +121,13 @@ public final class GarbageCollection {
      * @param expired count as deleted: in a dry run their tombstones were not stored
      */
     public GcResult run(Optional<BackupId> givenUp, Collection<BackupId> expired) throws IOException {
-        return new Run(givenUp, Set.copyOf(expired)).result();
+        return run(givenUp, expired, ListReading.ALWAYS);
+    }
+
+    /** @param reading tells where single pieces are removed now */
+    public GcResult run(Optional<BackupId> givenUp, Collection<BackupId> expired, ListReading reading)
+            throws IOException {
+        return new Run(givenUp, Set.copyOf(expired), reading).result();
     }
 
     /** Returns number and size of the backups that exist, after a collection or a dry run. */
@@ -133,7 +140,7 @@ public final class GarbageCollection {
 
         private final Optional<BackupId> givenUp;
         private final Set<BackupId> expired;
-        private final RemovalReport report = new RemovalReport(context, repository, control);
+        private final RemovalReport report;
         private final FileOwners owners =
                 new FileOwners(repository, context.newToken().hashCode());
         private final Set<BackupId> locked = new HashSet<>();
@@ -141,9 +148,10 @@ public final class GarbageCollection {
         private final Map<BackupId, Optional<Deletion>> withoutFiles = new LinkedHashMap<>();
         private long orphans;
 
-        Run(Optional<BackupId> givenUp, Set<BackupId> expired) {
+        Run(Optional<BackupId> givenUp, Set<BackupId> expired, ListReading reading) {
             this.givenUp = givenUp;
             this.expired = expired;
+            this.report = new RemovalReport(context, repository, control, reading);
         }
 
         GcResult result() throws IOException {

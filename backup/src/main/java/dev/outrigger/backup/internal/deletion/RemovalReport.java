@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
+import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.series.Sweep;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,8 +33,8 @@ final class RemovalReport {
     private final boolean isDryRun;
     private boolean sweepsAll;
 
-    RemovalReport(BackupContext context, BackupRepository repository, JobControl control) {
-        this.sweep = new Sweep(context, repository, control);
+    RemovalReport(BackupContext context, BackupRepository repository, JobControl control, ListReading reading) {
+        this.sweep = new Sweep(context, repository, control, reading);
         this.control = control;
         this.isDryRun = repository.isDryRun();
         this.files = repository.removal(control);

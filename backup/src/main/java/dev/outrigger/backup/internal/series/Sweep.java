@@ -9,7 +9,6 @@ import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.pieces.PieceStore;
-import dev.outrigger.backup.internal.repository.ApproximateSet;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.ObjectName;
@@ -34,13 +33,13 @@ import java.util.function.Predicate;
  * Removes the pieces that no backup needs.
  *
  * <pre>
- *   list the members ──► read each manifest, collect the runs ──► list the members again ──► remove the other runs of the listed members
- *                           │ absent or unreadable: stop             │ a new one: stop
+ *   list the members ──► read each manifest ──► list the members again ──► read the lists ──► remove the unused pieces of listed members
+ *                          │ absent or unreadable: stop   │ a new one: stop   │ unusable: keep its runs whole
  * </pre>
  *
- * <p>It needs neither a lock nor a clock, and may pause anywhere for any time. Each listed member is decided, so it names no further run. A
- * writer that the second listing has missed reads its bases later, when the listed members can only have become fewer. So it uses collected
- * runs and those of unlisted members, and no name is ever used again. Used by one thread.
+ * <p>It needs neither a lock nor a clock, and may pause anywhere for any time. Each listed member is decided, so it names no further piece. A
+ * writer that the second listing has missed reads its bases later, when the listed members can only have become fewer. So it uses pieces that
+ * stay and those of unlisted members, and no name is ever used again. The backup protocol has the proof. Used by one thread.
  */
 public final class Sweep {
 
@@ -54,6 +53,8 @@ public final class Sweep {
     private final BackupContext context;
     private final BackupRepository repository;
     private final JobControl control;
+    private final ListReading reading;
+    private final int maxBlocks;
     private final Map<SeriesId, Long> keptBytes = new HashMap<>();
     private final Map<PieceName, Long> unneeded = new LinkedHashMap<>();
 
@@ -65,10 +66,21 @@ public final class Sweep {
     private int unfinishedWrites;
     private long orphans;
 
+    /** Creates a sweep that leaves no unused piece. */
     public Sweep(BackupContext context, BackupRepository repository, JobControl control) {
+        this(context, repository, control, ListReading.ALWAYS);
+    }
+
+    public Sweep(BackupContext context, BackupRepository repository, JobControl control, ListReading reading) {
+        this(context, repository, control, reading, PieceMarks.MAX_BLOCKS);
+    }
+
+    Sweep(BackupContext context, BackupRepository repository, JobControl control, ListReading reading, int maxBlocks) {
         this.context = context;
         this.repository = repository;
         this.control = control;
+        this.reading = reading;
+        this.maxBlocks = maxBlocks;
     }
 
     /**
@@ -108,7 +120,8 @@ public final class Sweep {
 
     private void sweep(PieceStore pieces, List<SeriesId> series, Set<BackupId> deleted) throws IOException {
         Set<SeriesId> stopped = new HashSet<>();
-        ApproximateSet runs = new ApproximateSet(context.random().nextLong());
+        long seed = context.random().nextLong();
+        UsedPieces used = new UsedPieces(context, repository, control, seed);
         // A backup that has lost its member file still needs what it shares. Its own pieces tell that it exists.
         Set<SeriesFile.Member> users = new LinkedHashSet<>();
         pieces.forEach(series, (name, length) -> users.add(new SeriesFile.Member(name.series(), name.writer())));
@@ -116,7 +129,9 @@ public final class Sweep {
         users.addAll(listed);
         for (SeriesFile.Member member : users) {
             control.throwIfStopped();
-            if (!stopped.contains(member.series()) && !deleted.contains(member.id()) && !collectRuns(member, runs)) {
+            if (deleted.contains(member.id())) {
+                used.addDeleted(member);
+            } else if (!stopped.contains(member.series()) && !readManifest(member, used)) {
                 stopped.add(member.series());
             }
         }
@@ -125,12 +140,40 @@ public final class Sweep {
                 logStop(member, "has just begun");
             }
         }
-        Predicate<SeriesFile.Member> isDecided =
-                member -> listed.contains(member) && !stopped.contains(member.series());
+        used.choose(reading, stopped);
         series.forEach(each -> keptBytes.put(each, 0L));
+        Optional<PieceMarks> part = Optional.of(new PieceMarks(seed, maxBlocks));
+        while (part.isPresent()) {
+            PieceMarks marks = part.get();
+            used.mark(marks);
+            removeUnused(
+                    pieces,
+                    series,
+                    listed,
+                    marks::covers,
+                    name -> stopped.contains(name.series()) || used.mayBeUsed(name, marks));
+            part = marks.next();
+        }
+        if (!repository.isDryRun()) {
+            used.exact().forEach(reading::done);
+        }
+        removeUnfinished(pieces, series);
+    }
+
+    /** Removes or counts each covered piece. Those of unlisted writers stay. */
+    private void removeUnused(
+            PieceStore pieces,
+            List<SeriesId> series,
+            Set<SeriesFile.Member> listed,
+            Predicate<PieceName> isCovered,
+            Predicate<PieceName> mayBeUsed)
+            throws IOException {
         pieces.forEach(series, (name, length) -> {
+            if (!isCovered.test(name)) {
+                return;
+            }
             SeriesFile.Member writer = new SeriesFile.Member(name.series(), name.writer());
-            if (isDecided.test(writer) && !runs.mayContain(name.run().value())) {
+            if (listed.contains(writer) && !mayBeUsed.test(name)) {
                 remove(pieces, name, length);
             } else {
                 keptBytes.merge(name.series(), length, Long::sum);
@@ -138,20 +181,17 @@ public final class Sweep {
             }
         });
         removeUnneeded(pieces);
-        removeUnfinished(pieces, series);
     }
 
-    /** Adds the runs of a member. Returns false if they are not known. */
-    private boolean collectRuns(SeriesFile.Member member, ApproximateSet runs) throws IOException {
+    /** Returns false if it is not known what a member uses. */
+    private boolean readManifest(SeriesFile.Member member, UsedPieces used) throws IOException {
         try {
             Optional<Manifest> decided = repository.manifests().readOrMalformed(member.id());
             if (decided.isEmpty()) {
                 reportUndecided(member);
                 return false;
             }
-            if (decided.get().status().isBackup()) {
-                decided.get().runs().forEach(run -> runs.add(run.value()));
-            }
+            used.add(member, decided.get());
             return true;
         } catch (BadManifestException e) {
             logStop(

@@ -1,0 +1,181 @@
+package dev.outrigger.backup.internal.series;
+
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.pieces.FailedReadException;
+import dev.outrigger.backup.internal.pieces.Piece;
+import dev.outrigger.backup.internal.pieces.PieceList;
+import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.repository.ApproximateSet;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/**
+ * Finds out for a {@link Sweep} which pieces of some series are in use: first the runs from the manifests, and then single pieces from the
+ * lists. Whatever cannot be read keeps its runs whole. That holds even if its backup is deleted by now, since a writer that has begun meanwhile
+ * may have it as its base. Used by one thread, once.
+ */
+final class UsedPieces {
+
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final JobControl control;
+    private final Map<SeriesId, SeriesUse> uses = new LinkedHashMap<>();
+
+    /** The runs that the manifests name. */
+    private final ApproximateSet runs;
+
+    /** The runs of the lists that could not be read. */
+    private final ApproximateSet wholeRuns;
+
+    /** The series whose lists are read. In the others, all named runs stay whole. */
+    private final Set<SeriesId> marked = new HashSet<>();
+
+    private final Set<BackupId> withUnreadList = new HashSet<>();
+
+    private record UnreadList(ManifestShard shard, String reason) {}
+
+    UsedPieces(BackupContext context, BackupRepository repository, JobControl control, long seed) {
+        this.context = context;
+        this.repository = repository;
+        this.control = control;
+        this.runs = new ApproximateSet(seed);
+        this.wholeRuns = new ApproximateSet(seed);
+    }
+
+    /** Adds the manifest or tombstone of a member. */
+    void add(SeriesFile.Member member, Manifest decided) {
+        if (decided.status().isBackup()) {
+            decided.runs().forEach(run -> runs.add(run.value()));
+            if (decided.series().equals(Optional.of(member.series()))) { // It may have begun again in another one.
+                useOf(member).addBackup(decided);
+            }
+        } else if (decided.status() != ManifestStatus.ABORTED) {
+            addDeleted(member);
+        }
+    }
+
+    void addDeleted(SeriesFile.Member member) {
+        useOf(member).addDeleted();
+    }
+
+    private SeriesUse useOf(SeriesFile.Member member) {
+        return uses.computeIfAbsent(member.series(), SeriesUse::new);
+    }
+
+    /** Chooses the series whose lists are read, after all manifests were added. */
+    void choose(ListReading reading, Set<SeriesId> stopped) {
+        for (SeriesUse use : uses.values()) {
+            if (!stopped.contains(use.series()) && reading.isDue(use)) {
+                marked.add(use.series());
+            }
+        }
+    }
+
+    /** Reads the lists of the chosen series, and marks their pieces. */
+    void mark(PieceMarks marks) throws IOException {
+        for (SeriesUse use : uses.values()) {
+            if (marked.contains(use.series()) && !mark(use, marks)) {
+                marked.remove(use.series());
+            }
+        }
+    }
+
+    /** Returns false if a manifest has changed. Its runs are known then only as some of those that the series uses. */
+    private boolean mark(SeriesUse use, PieceMarks marks) throws IOException {
+        for (Map.Entry<BackupId, String> backup : use.tokens().entrySet()) {
+            control.throwIfStopped();
+            Optional<Manifest> manifest = readAgain(backup.getKey(), backup.getValue());
+            if (manifest.isEmpty()) {
+                control.log("the used piece groups of series " + use.series() + " stay whole for now: backup "
+                        + backup.getKey().clientId() + " has just been deleted, or its manifest has become unreadable");
+                return false;
+            }
+            mark(use.series(), manifest.get(), marks);
+        }
+        return true;
+    }
+
+    private Optional<Manifest> readAgain(BackupId id, String token) throws IOException {
+        try {
+            return repository
+                    .manifests()
+                    .readOrMalformed(id)
+                    .filter(found -> found.status().isBackup() && found.token().equals(token));
+        } catch (BadManifestException e) {
+            return Optional.empty();
+        }
+    }
+
+    private void mark(SeriesId series, Manifest backup, PieceMarks marks) throws IOException {
+        PieceStore pieces = repository.pieces();
+        List<Callable<Optional<UnreadList>>> work = new ArrayList<>();
+        backup.tables().stream()
+                .flatMap(table -> table.shards().stream())
+                .forEach(shard -> work.add(() -> mark(pieces, shard, marks)));
+        List<UnreadList> unread = BackupRepository.requestThreads("sweep", context.parallelShards()).runIo(work).stream()
+                .flatMap(Optional::stream)
+                .toList();
+        for (UnreadList list : unread) {
+            list.shard().pieces().orElseThrow().runs().forEach(run -> wholeRuns.add(run.value()));
+        }
+        if (!unread.isEmpty() && withUnreadList.add(backup.id())) {
+            control.log("some piece groups of series " + series + " stay whole: a piece list of backup "
+                    + backup.id().clientId() + " is unusable (" + unread.get(0).reason()
+                    + "). Verify that backup, unless it has just been deleted");
+        }
+    }
+
+    /** Called by several threads. The marks of a list that turns out to be damaged only keep more. */
+    private Optional<UnreadList> mark(PieceStore pieces, ManifestShard shard, PieceMarks marks) throws IOException {
+        control.throwIfStopped();
+        try (PieceList list = pieces.listUnchecked(shard)) {
+            for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
+                control.throwIfStopped();
+                marks.add(piece.get().name());
+            }
+            return Optional.empty();
+        } catch (CorruptArchiveException e) {
+            return Optional.of(new UnreadList(shard, String.valueOf(e.getMessage())));
+        } catch (StoreException e) {
+            if (!e.isPermanent() && !(e instanceof FailedReadException failed && failed.persists())) {
+                throw e;
+            }
+            return Optional.of(new UnreadList(shard, e.reason()));
+        }
+    }
+
+    /** Returns false only if no backup can use a piece that the marks cover. */
+    boolean mayBeUsed(PieceName piece, PieceMarks marks) {
+        String run = piece.run().value();
+        return marked.contains(piece.series())
+                ? marks.contains(piece) || wholeRuns.mayContain(run)
+                : runs.mayContain(run);
+    }
+
+    /** Returns the series of which each list was read. */
+    List<SeriesUse> exact() {
+        return uses.values().stream()
+                .filter(use -> marked.contains(use.series())
+                        && use.tokens().keySet().stream().noneMatch(withUnreadList::contains))
+                .toList();
+    }
+}
