@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.series.Series;
 import dev.outrigger.backup.internal.series.SeriesChoice;
 import dev.outrigger.backup.internal.series.Sweep;
@@ -109,11 +110,11 @@ final class BackupSeries {
                 : series.lockedUntil().map(pieces -> Collections.min(List.of(pieces, filesLockedUntil.get())));
     }
 
-    /** Sweeps the series of a backup that was not committed. A failure costs only space, until the next garbage collection. */
+    /** Sweeps the series of a backup that was not committed. Nobody shares its runs, so no list is read. A failure costs only space, until the next cleanup. */
     static void sweep(BackupContext context, BackupRepository repository, Set<SeriesId> series)
             throws InterruptedIOException {
         try {
-            new Sweep(context, repository, JobControl.NONE).run(series, Set.of());
+            new Sweep(context, repository, JobControl.NONE, ListReading.NEVER).run(series, Set.of());
         } catch (IOException e) {
             Interrupts.throwIfInterrupted(e);
             LOG.warn("Some pieces of series {} may remain; a cleanup removes them later", series, e);

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.retention.KeepSettings;
 import dev.outrigger.backup.internal.retention.RetentionRule;
+import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskContext;
@@ -67,7 +68,9 @@ public final class GcTask extends MaintenanceTask {
                 && lastCollection != null
                 && services.nanoTime().getAsLong() - lastCollection < INTERVAL.toNanos()) {
             summary.recordBackups(context.writer(), expiration.remaining());
-            collected = new BackupDeletion(context, repository).finish(expired, expiration.newestSeries(), control);
+            ListReading reading = maintenance.sweeps.afterBackup(request.location(), context.writer());
+            collected = new BackupDeletion(context, repository)
+                    .finish(expired, expiration.newestSeries(), reading, control);
             summary.recordPieces(collected.pieceBytes());
             maintenance.lastCollections.put(request.location(), lastCollection);
         } else {
@@ -97,7 +100,7 @@ public final class GcTask extends MaintenanceTask {
     private GcResult collect(List<BackupId> expired, BackupRepository repository) throws IOException {
         long begin = services.nanoTime().getAsLong();
         GarbageCollection collection = maintenance.collection(repository, control);
-        GcResult collected = collection.run(request.backup(), expired);
+        GcResult collected = collection.run(request.backup(), expired, listReading());
         summary.recordCollection(collection.totals(), collected.orphans());
         if (!request.dryRun()) {
             services.metrics().recordAbortedUploads(collected.abortedUploads());
@@ -108,9 +111,17 @@ public final class GcTask extends MaintenanceTask {
         return collected;
     }
 
+    private ListReading listReading() {
+        return request instanceof MaintenanceRequest.AfterBackup || request instanceof MaintenanceRequest.Routine
+                ? maintenance.sweeps.routine(request.location(), context.writer())
+                : maintenance.sweeps.onRequest(request.location());
+    }
+
     private TaskResult removeFiles(BackupId id, BackupRepository repository) throws IOException {
         BackupDeletion deletion = new BackupDeletion(context, repository);
-        GcResult removed = request.dryRun() ? deletion.dryRun(id, control) : deletion.finish(id, control);
+        GcResult removed = request.dryRun()
+                ? deletion.dryRun(id, control)
+                : deletion.finish(List.of(id), Optional.empty(), listReading(), control);
         if (!request.dryRun()) {
             summary.recordDeleted(id);
             summary.recordPieces(removed.pieceBytes());

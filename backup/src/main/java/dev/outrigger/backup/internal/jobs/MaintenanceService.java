@@ -27,6 +27,7 @@ import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.restore.RehearsalSpace;
 import dev.outrigger.backup.internal.restore.RestorePlanner;
 import dev.outrigger.backup.internal.retention.RetentionRule;
+import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
@@ -47,6 +48,8 @@ public final class MaintenanceService {
 
     /** When this process has last looked at all backups of a location, in nanoseconds. */
     final Map<Location, Long> lastCollections = new ConcurrentHashMap<>();
+
+    final ListReading.History sweeps = new ListReading.History();
 
     private final JobServices services;
     private final RestoreService restores;
@@ -232,7 +235,7 @@ public final class MaintenanceService {
 
     /** Submits a garbage collection of a location, unless one is pending. */
     public void submitGcOnce(Location location) {
-        submitOnce(new All(location, false).encode());
+        submitOnce(new MaintenanceRequest.Routine(location).encode());
     }
 
     /** Submits a job that applies the retention rule of a location and sweeps the backup's series, if there is either and none is pending. */
@@ -255,7 +258,7 @@ public final class MaintenanceService {
     /** Submits a garbage collection that starts after a delay, when the job that requests it has ended. */
     void submitGcLater(Location location) {
         services.queue()
-                .enqueue(TaskRequest.of(GcTask.TYPE, new All(location, false).encode())
+                .enqueue(TaskRequest.of(GcTask.TYPE, new MaintenanceRequest.Routine(location).encode())
                         .due(services.backup().clock().instant().plus(GC_DELAY)));
     }
 
