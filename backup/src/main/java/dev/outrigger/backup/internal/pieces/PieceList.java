@@ -115,6 +115,11 @@ public final class PieceList implements Closeable {
         return size;
     }
 
+    /** Returns how many bytes a reader fetches from the store for a list of some length. */
+    public static long bytesToRead(long listBytes) {
+        return listBytes <= MAX_BYTES_IN_MEMORY ? listBytes : 2 * listBytes;
+    }
+
     private static CorruptArchiveException missing(BackupFile file) {
         return new CorruptArchiveException(BackupFile.missing(file.name()));
     }
