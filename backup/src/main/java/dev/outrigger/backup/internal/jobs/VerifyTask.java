@@ -36,12 +36,7 @@ public final class VerifyTask extends MaintenanceTask {
 
     @Override
     TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException {
-        TaskResult result =
-                request instanceof MaintenanceRequest.One one ? verify(one.id(), repository) : verifyAll(repository);
-        if (repository.files().canRead(repository.files().recipients())) { // Otherwise it has unpacked nothing.
-            control.recordRate(summary, false);
-        }
-        return result;
+        return request instanceof MaintenanceRequest.One one ? verify(one.id(), repository) : verifyAll(repository);
     }
 
     private TaskResult verify(BackupId backup, BackupRepository repository)
@@ -50,6 +45,9 @@ public final class VerifyTask extends MaintenanceTask {
         verifier.announceTotal(List.of(backup));
         BackupVerifier.Verified verified = verifier.verify(backup);
         record(verified);
+        if (verified.result().decrypted()) { // Otherwise it has unpacked nothing.
+            control.recordRate(summary, false);
+        }
         if (verified.newDamage()) {
             JobServices.followUp(request.location(), repair);
         }
@@ -64,9 +62,13 @@ public final class VerifyTask extends MaintenanceTask {
         List<BackupVerifier.Verified> verified = new ArrayList<>();
         try {
             Scrub scrub = new Scrub(context, repository, verified::add, control);
-            Scrub.Result result = control.task().waits() == 0
+            // An attempt that a crash or a restart has ended leaves only its progress.
+            boolean isFirstAttempt =
+                    control.task().waits() == 0 && control.task().progress().doneBytes() == 0;
+            Scrub.Result result = isFirstAttempt
                     ? scrub.run()
                     : scrub.resume(control.task().createdAt(), context.clock().instant());
+            summary.recordRead(result.unpackedBytes(), result.unpackTime(), false);
             summary.recordAllVerified(result.damaged(), result.archived());
             return TaskResult.of(json -> {
                 write(json, result);
@@ -107,6 +109,9 @@ public final class VerifyTask extends MaintenanceTask {
                 .field("stored", result.stored());
         if (!result.decrypted()) {
             json.field("depth", VerificationResult.STORED);
+        }
+        if (result.hashed() > 0) {
+            json.field("hashed_backups", result.hashed());
         }
         if (!result.archived().isEmpty()) {
             json.strings("archived", BackupJson.ids(result.archived()))

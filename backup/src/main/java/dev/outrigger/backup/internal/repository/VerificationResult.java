@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param id of the backup
  * @param token of its writer; empty if the manifest is corrupt
- * @param decrypted false if the node lacked the key, so that it has checked only lengths and hashes
+ * @param decrypted false if only lengths and hashes were checked: the node lacked the key, or has read a newer backup of the series in full
  * @param fine the number of undamaged files
  * @param missing the number of missing files
  * @param corrupt the number of corrupt files
@@ -31,7 +31,7 @@ public record VerificationResult(
 
     private static final int MAX_FINDINGS = 1_000;
 
-    /** The {@code depth} of a result without decryption. */
+    /** The {@code depth} of a result for which nothing was decrypted or unpacked. */
     public static final String STORED = "stored";
 
     public static VerificationResult of(BackupId id, String token, int files, List<DamagedFile> found) {
@@ -53,7 +53,7 @@ public record VerificationResult(
         return new VerificationResult(id, Optional.empty(), true, 0, 0, 1, List.of(finding));
     }
 
-    /** Returns this result as that of a node without the key. */
+    /** Returns this result as that of a check of lengths and hashes. */
     public VerificationResult ofStoredBytes() {
         return new VerificationResult(id, token, false, fine, missing, corrupt, findings);
     }

@@ -86,11 +86,30 @@ public final class BackupVerifier {
         // To find the earlier results reads the names of a whole directory, which can have thousands of tombstones.
         verification.requireExists(id);
         List<VerificationName> earlier = repository.verifications().of(id);
-        VerificationResult result = verification.run(id);
+        return record(verification.run(id), earlier);
+    }
+
+    /**
+     * Verifies only the lengths and hashes of a backup, and says so in its result.
+     *
+     * @param earlier the results that were listed before the first of the known pieces was read
+     * @param known the pieces that are not read again
+     */
+    Verified verifyHashes(BackupId id, List<VerificationName> earlier, ReadPieces known)
+            throws IOException, RejectedRequestException {
+        return record(verification.run(id, Optional.of(known)), earlier);
+    }
+
+    /** Tells whether the last phase of the job's progress is that of a backup. */
+    boolean hasBegun(BackupId id) {
+        return verification.hasBegun(id);
+    }
+
+    private Verified record(VerificationResult result, List<VerificationName> earlier) throws IOException {
         Map<VerificationName, VerificationResult> standing =
                 result.decrypted() ? Map.of() : damageFoundWithKey(earlier);
         if (result.isFine() && !standing.isEmpty()) {
-            control.log("backup " + id
+            control.log("backup " + result.id()
                     + " has the right hashes, but stays damaged until a node with its key has verified it");
             return new Verified(standing.values().iterator().next(), false, true, List.of());
         }

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.verify;
 
-import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
@@ -10,7 +9,6 @@ import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.manifest.ShardPieces;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -30,9 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongConsumer;
-import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -48,8 +43,9 @@ public final class Verification {
     private final JobControl control;
     private final StoredManifests manifests;
     private final DataFiles files;
-    private final Throttle throttle;
+    private final HashCheck hashes;
     private final ShardDownload download;
+    private Optional<BackupId> begun = Optional.empty();
 
     public Verification(BackupContext context, BackupRepository repository, JobControl control) {
         this(repository, control, context.throttle(), context.parallelShards());
@@ -62,7 +58,7 @@ public final class Verification {
         this.control = control;
         this.manifests = repository.manifests();
         this.files = repository.files();
-        this.throttle = throttle;
+        this.hashes = new HashCheck(repository, control, throttle);
         this.download = new ShardDownload(repository, throttle, control);
     }
 
@@ -74,12 +70,17 @@ public final class Verification {
      * @throws IOException if the store fails, or has archived files of the backup; there is no result then
      */
     public VerificationResult run(BackupId id) throws IOException, RejectedRequestException {
+        return run(id, Optional.empty());
+    }
+
+    /** @param known if present, only lengths and hashes are checked, and not again those of these pieces */
+    VerificationResult run(BackupId id, Optional<ReadPieces> known) throws IOException, RejectedRequestException {
         try {
             Manifest manifest = manifests.existing(id);
-            List<DamagedFile> damaged = read(manifest, BackupPart.of(manifest), PartReceiver.NONE, true);
+            List<DamagedFile> damaged = read(manifest, BackupPart.of(manifest), PartReceiver.NONE, true, known);
             VerificationResult result = VerificationResult.of(
                     id, manifest.token(), (int) manifest.files().count(), damaged);
-            return files.canRead(manifest.recipients()) ? result : result.ofStoredBytes();
+            return known.isEmpty() && files.canRead(manifest.recipients()) ? result : result.ofStoredBytes();
         } catch (BadManifestException e) {
             return VerificationResult.ofCorruptManifest(id, String.valueOf(e.getMessage()));
         }
@@ -106,6 +107,10 @@ public final class Verification {
         control.total(bytes, shards);
     }
 
+    boolean hasBegun(BackupId id) {
+        return begun.equals(Optional.of(id));
+    }
+
     /** Throws if a backup does not exist. An unreadable manifest counts as one. */
     void requireExists(BackupId id) throws IOException, RejectedRequestException {
         try {
@@ -125,14 +130,15 @@ public final class Verification {
      */
     public List<DamagedFile> read(Manifest manifest, List<BackupPart> parts, PartReceiver receiver)
             throws IOException, RejectedRequestException, BadManifestException {
-        return read(manifest, parts, receiver, false);
+        return read(manifest, parts, receiver, false, Optional.empty());
     }
 
     private List<DamagedFile> read(
-            Manifest manifest, List<BackupPart> parts, PartReceiver receiver, boolean doubtIsDamage)
+            Manifest manifest, List<BackupPart> parts, PartReceiver receiver, boolean doubtIsDamage, Optional<ReadPieces> known)
             throws IOException, RejectedRequestException, BadManifestException {
         List<ManifestShard> shards =
                 parts.stream().flatMap(part -> part.shard().stream()).toList();
+        begun = Optional.of(manifest.id());
         control.phase(
                 "verifying " + manifest.id(),
                 shards.stream().mapToLong(ManifestShard::rawBytes).sum(),
@@ -142,7 +148,7 @@ public final class Verification {
         for (BackupPart part : parts) {
             work.add(() -> {
                 try {
-                    return verify(part, stored, receiver);
+                    return verify(part, stored, receiver, known);
                 } catch (FailedReadException e) {
                     if (!doubtIsDamage || !repository.isDoubt(e, manifest.id())) {
                         throw e;
@@ -176,7 +182,7 @@ public final class Verification {
     }
 
     private Optional<DamagedFile> verify(
-            BackupPart part, Map<ObjectName, Optional<StoredObject>> stored, PartReceiver receiver)
+            BackupPart part, Map<ObjectName, Optional<StoredObject>> stored, PartReceiver receiver, Optional<ReadPieces> known)
             throws IOException, InterruptedException {
         control.throwIfStopped();
         Optional<DamagedFile> damage;
@@ -184,7 +190,7 @@ public final class Verification {
             Optional<StoredObject> found = stored.containsKey(part.file().name())
                     ? stored.get(part.file().name())
                     : repository.statReadable(List.of(part.file()), 1).get(0);
-            damage = findDamage(part, found, receiver)
+            damage = findDamage(part, found, receiver, known)
                     .map(damaged -> damaged.withShardName(part.shard().flatMap(ManifestShard::name)));
         } catch (StoreException e) {
             receiver.unread(part, e);
@@ -194,49 +200,28 @@ public final class Verification {
         return damage;
     }
 
-    private Optional<DamagedFile> findDamage(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
+    private Optional<DamagedFile> findDamage(
+            BackupPart part, Optional<StoredObject> found, PartReceiver receiver, Optional<ReadPieces> known)
             throws IOException, InterruptedException {
-        if (!files.canRead(part.file().recipients())) {
-            return verifyStored(part, found);
+        if (known.isPresent() || !files.canRead(part.file().recipients())) {
+            return verifyStored(part, found, known);
+        }
+        if (checkSize(part.file(), found).isEmpty()) { // The length in a manifest is untrusted input.
+            hashes.awaitThrottle(part);
         }
         return part.shard().isEmpty() ? verifyMetadata(part, receiver) : verifyShard(part, found, receiver);
     }
 
-    private Optional<DamagedFile> verifyStored(BackupPart part, Optional<StoredObject> found)
+    private Optional<DamagedFile> verifyStored(BackupPart part, Optional<StoredObject> found, Optional<ReadPieces> known)
             throws IOException, InterruptedException {
         BackupFile file = part.file();
         Optional<DamagedFile> damage = checkSize(file, found);
-        Optional<String> reason = damage.isEmpty() ? readStored(part) : Optional.empty();
+        Optional<String> reason = damage.isEmpty() ? hashes.findDamage(part, known) : Optional.empty();
         if (reason.isPresent()) {
             damage = Optional.of(damagedFile(file.name(), reason.get()));
         }
         part.shard().ifPresent(shard -> control.shardDone());
         return damage;
-    }
-
-    private Optional<String> readStored(BackupPart part) throws IOException, InterruptedException {
-        TransferControl transfer = new TransferControl(throttle, progressOf(part), control::throwIfStopped);
-        if (part.shard().flatMap(ManifestShard::pieces).isPresent()) {
-            return repository.pieces().findDamage(part.shard().orElseThrow(), piece -> true, transfer);
-        }
-        return files.matchesHash(part.file(), transfer)
-                ? Optional.empty()
-                : Optional.of(BackupFile.differs(part.file().name()));
-    }
-
-    /** Returns a listener of stored bytes. The progress of a job counts bytes before compression. */
-    private LongConsumer progressOf(BackupPart part) {
-        long raw = part.shard().map(ManifestShard::rawBytes).orElse(0L);
-        long all = part.shard()
-                .flatMap(ManifestShard::pieces)
-                .map(ShardPieces::bytes)
-                .orElse(part.file().bytes());
-        AtomicLong read = new AtomicLong();
-        LongUnaryOperator scaled = stored -> Math.round(Math.min(1, (double) stored / all) * raw);
-        return bytes -> {
-            long before = read.getAndAdd(bytes);
-            control.transferred(scaled.applyAsLong(before + bytes) - scaled.applyAsLong(before));
-        };
     }
 
     private Optional<DamagedFile> verifyMetadata(BackupPart part, PartReceiver receiver) throws IOException {
