@@ -14,6 +14,7 @@ final class Shard {
 
     private final SlotRange range;
     private final ColumnFamilyHandle family;
+    private final TableFileVerifier fileVerifier = new TableFileVerifier();
     private volatile long commitIndex; // written while the lock of the shard is held
     private volatile ShardHealth health = ShardHealth.HEALTHY;
 
@@ -30,6 +31,10 @@ final class Shard {
     /** Returns the column family. Valid within {@link Database#use} only, since a dropped family is closed afterwards. */
     ColumnFamilyHandle family() {
         return family;
+    }
+
+    TableFileVerifier fileVerifier() {
+        return fileVerifier;
     }
 
     long commitIndex() {

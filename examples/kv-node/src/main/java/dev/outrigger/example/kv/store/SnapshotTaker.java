@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Takes snapshots of tables. {@linkplain DatabaseFileSnapshot Records the files} of the database while the writers of the table are
  * blocked. Then, while they continue, creates a small database for each shard from links. Only the end of the log is copied.
  *
- * <p>Verifies every block before it returns a snapshot, so that damaged files never get into a backup.
+ * <p>{@linkplain TableFileVerifier Verifies the new table files} before it returns a snapshot. Of the others, it reads only the metadata.
  */
 final class SnapshotTaker {
 
@@ -136,19 +136,19 @@ final class SnapshotTaker {
                         Reason.SHARD_UNAVAILABLE,
                         "shard " + shard.range().first() + " of table " + table.name() + " is unavailable");
             }
-            parts.add(new CapturedShard(shard.range(), table.entry().families().get(place), shard.commitIndex()));
+            parts.add(new CapturedShard(shard.range(), table.entry().families().get(place), shard.commitIndex(), shard.fileVerifier()));
         }
         return parts;
     }
 
     /** Creates the database of a shard, and returns its fingerprint. */
-    private static String extract(TransferDatabase side, CapturedShard part, Path place) throws RocksDBException {
+    private static String extract(TransferDatabase side, CapturedShard part, Path place) throws RocksDBException, IOException {
+        Path database = StoredSnapshot.shardDirectory(place, part.range.first());
         Path exported = place.resolve("export-" + part.range.first());
         Optional<ExportImportFilesMetaData> files = side.exportFamily(part.family, exported);
-        try (TransferDatabase shard =
-                TransferDatabase.create(StoredSnapshot.shardDirectory(place, part.range.first()))) {
+        try (TransferDatabase shard = TransferDatabase.create(database)) {
             shard.importFamily(SHARD_FAMILY, files);
-            shard.verify();
+            part.fileVerifier.verifyNewFiles(database);
             return shard.fingerprint(SHARD_FAMILY);
         } catch (RocksDBException e) {
             throw new StoreException(
@@ -164,7 +164,7 @@ final class SnapshotTaker {
     private record CapturedTable(TableName name, SlotRange slots, List<CapturedShard> shards) {}
 
     /** A shard at the moment of the snapshot. */
-    private record CapturedShard(SlotRange range, String family, long commitIndex) {
+    private record CapturedShard(SlotRange range, String family, long commitIndex, TableFileVerifier fileVerifier) {
 
         ShardDescription description() {
             ShardDescription.Range slots =

@@ -76,7 +76,9 @@ final class StoredSnapshot implements TableSnapshot {
             try (Stream<Path> found = Files.list(shardDirectory(directory, description.id()))) {
                 for (Path file : found.sorted().toList()) {
                     String name = file.getFileName().toString();
-                    if (isData(name)) {
+                    if (name.endsWith(".sst")) {
+                        files.add(ShardFile.immutable(name, file));
+                    } else if (isMetadata(name)) {
                         files.add(ShardFile.of(name, file));
                     }
                 }
@@ -84,11 +86,9 @@ final class StoredSnapshot implements TableSnapshot {
             return files;
         }
 
-        /**
-         * Returns whether a file is part of the backup. RocksDB creates the others again, such as its lock, its id and its log of events.
-         */
-        private static boolean isData(String name) {
-            return name.endsWith(".sst") || name.startsWith("MANIFEST-") || name.equals("CURRENT");
+        /** RocksDB creates the other files again, such as its lock, its id and its log of events. */
+        private static boolean isMetadata(String name) {
+            return name.startsWith("MANIFEST-") || name.equals("CURRENT");
         }
     }
 }

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
@@ -212,6 +213,26 @@ class StoreBackupsTest {
                 Stream.of(LOWER, UPPER).flatMap(this::failureOfSnapshot).toList();
         assertThat(failures).singleElement().asString().contains("is damaged");
         assertThat(directory.resolve("data/snapshots/")).isEmptyDirectory();
+    }
+
+    @Test
+    void aSnapshotVerifiesOnlyTheFilesThatTheLastOneDidNotHave() throws Exception {
+        fill(0, 2000, "v".repeat(200));
+        assertThat(Stream.of(LOWER, UPPER).flatMap(this::failureOfSnapshot)).isEmpty();
+        Path file = largestTableFile(directory.resolve("data/rocksdb"));
+        FileTime written = Files.getLastModifiedTime(file);
+        damage(directory.resolve("data/rocksdb"), -2000);
+
+        Files.setLastModifiedTime(file, written);
+        assertThat(Stream.of(LOWER, UPPER).flatMap(this::failureOfSnapshot)).isEmpty();
+
+        Files.setLastModifiedTime(file, FileTime.from(written.toInstant().plusSeconds(1)));
+        for (int snapshot = 0; snapshot < 2; snapshot++) {
+            assertThat(Stream.of(LOWER, UPPER).flatMap(this::failureOfSnapshot))
+                    .singleElement()
+                    .asString()
+                    .contains("is damaged");
+        }
     }
 
     @Test
@@ -449,13 +470,17 @@ class StoreBackupsTest {
 
     /** Flips one bit of the largest table file and returns the file. A negative offset counts from the end. */
     private static Path damage(Path below, int offset) throws IOException {
-        Path file = tableFiles(below).stream()
-                .max(Comparator.comparing(found -> found.toFile().length()))
-                .orElseThrow();
+        Path file = largestTableFile(below);
         byte[] content = Files.readAllBytes(file);
         content[offset < 0 ? content.length + offset : offset] ^= 1;
         Files.write(file, content);
         return file;
+    }
+
+    private static Path largestTableFile(Path below) throws IOException {
+        return tableFiles(below).stream()
+                .max(Comparator.comparing(found -> found.toFile().length()))
+                .orElseThrow();
     }
 
     private static List<Path> tableFiles(Path below) throws IOException {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.example.kv.store.TableFileVerifier;
 import dev.outrigger.example.raft.backup.LedShardsSnapshot.VerifiedCheckpoint;
 import dev.outrigger.example.raft.engine.LocalShard;
 import dev.outrigger.example.raft.engine.RaftEngine;
@@ -16,8 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Creates snapshots of the shards that this node leads. A snapshot contains every write that was acknowledged before. This node may not
@@ -30,6 +33,7 @@ public final class ClusterBackupSource implements BackupSource {
 
     private final RaftEngine engine;
     private final Path checkpointRoot;
+    private final Map<Integer, TableFileVerifier> verifiers = new ConcurrentHashMap<>();
 
     /**
      * @param place a directory for checkpoints, on the file system of the shards. Checkpoints of an earlier process are deleted
@@ -69,8 +73,9 @@ public final class ClusterBackupSource implements BackupSource {
         }
     }
 
-    /** Verifies a checkpoint, so that damaged files never get into a backup. */
-    private static VerifiedCheckpoint verify(ShardCheckpoint checkpoint) throws IOException {
-        return new VerifiedCheckpoint(checkpoint, Directories.verifyDatabase(checkpoint.directory()));
+    /** Verifies the files that the last checkpoint of the shard did not have, so that a file that is written wrongly fails the backup. */
+    private VerifiedCheckpoint verify(ShardCheckpoint checkpoint) throws IOException {
+        TableFileVerifier verifier = verifiers.computeIfAbsent(checkpoint.shard(), shard -> new TableFileVerifier());
+        return new VerifiedCheckpoint(checkpoint, Directories.verifyNewFiles(checkpoint.directory(), verifier));
     }
 }

@@ -38,7 +38,7 @@ final class LedShardsSnapshot implements TableSnapshot {
     }
 
     /**
-     * A checkpoint whose blocks are undamaged.
+     * A checkpoint whose table files have been verified.
      *
      * @param sequence the number of its last write
      */
@@ -84,7 +84,9 @@ final class LedShardsSnapshot implements TableSnapshot {
             List<ShardFile> files = new ArrayList<>();
             for (Path file : Directories.list(checkpoint.directory())) {
                 String name = String.valueOf(file.getFileName());
-                if (Directories.isDatabaseFile(name)) {
+                if (Directories.isTableFile(name)) {
+                    files.add(ShardFile.immutable(name, file));
+                } else if (Directories.isDatabaseFile(name)) {
                     files.add(ShardFile.of(name, file));
                 }
             }

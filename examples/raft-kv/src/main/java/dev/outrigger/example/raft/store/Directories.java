@@ -2,6 +2,7 @@ package dev.outrigger.example.raft.store;
 
 import static java.nio.file.StandardOpenOption.READ;
 
+import dev.outrigger.example.kv.store.TableFileVerifier;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
@@ -12,6 +13,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -19,6 +21,9 @@ import org.rocksdb.RocksDBException;
 public final class Directories {
 
     private static final String TABLE_FILE = ".sst";
+
+    /** The lowest limit of open files. Without a limit, RocksDB reads the index of every table file when it opens a database. */
+    private static final int FEW_FILES = 20;
 
     private Directories() {}
 
@@ -64,7 +69,7 @@ public final class Directories {
                 continue;
             }
             Path copy = target.resolve(name);
-            if (name.endsWith(TABLE_FILE)) {
+            if (isTableFile(name)) {
                 Files.createLink(copy, file);
             } else {
                 Files.copy(file, copy);
@@ -74,9 +79,14 @@ public final class Directories {
         force(target);
     }
 
+    /** Returns whether a file is one of the sorted tables of RocksDB, which never change. */
+    public static boolean isTableFile(String name) {
+        return name.endsWith(TABLE_FILE);
+    }
+
     /** Returns whether a file is part of a database. The lock, the log of events and digests are not. */
     public static boolean isDatabaseFile(String name) {
-        return name.endsWith(TABLE_FILE)
+        return isTableFile(name)
                 || name.endsWith(".log")
                 || name.endsWith(".blob")
                 || (name.startsWith("MANIFEST-") && !name.endsWith(".md5"))
@@ -103,6 +113,22 @@ public final class Directories {
     public static long verifyDatabase(Path directory) throws IOException {
         try (RocksDB database = RocksDB.openReadOnly(directory.toString())) {
             database.verifyChecksum();
+            return database.getLatestSequenceNumber();
+        } catch (RocksDBException e) {
+            throw new IOException("the database in " + directory + " is damaged", e);
+        }
+    }
+
+    /**
+     * Verifies the table files of a checkpoint that are new to the verifier of its shard.
+     *
+     * @return the sequence number of its last write, which a copy has too
+     * @throws IOException if a block of a new file is damaged, or the database cannot be opened
+     */
+    public static long verifyNewFiles(Path directory, TableFileVerifier verifier) throws IOException {
+        try (Options options = new Options().setMaxOpenFiles(FEW_FILES).setSkipStatsUpdateOnDbOpen(true);
+                RocksDB database = RocksDB.openReadOnly(options, directory.toString())) {
+            verifier.verifyNewFiles(directory);
             return database.getLatestSequenceNumber();
         } catch (RocksDBException e) {
             throw new IOException("the database in " + directory + " is damaged", e);

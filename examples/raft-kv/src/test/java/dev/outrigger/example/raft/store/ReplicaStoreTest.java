@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.example.kv.store.TableFileVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -172,6 +174,29 @@ class ReplicaStoreTest {
             assertThat(store.applied()).isEqualTo(new LogPosition(1, 1));
             assertThat(get(store, "a")).isEqualTo("1");
         }
+    }
+
+    @Test
+    void aDamagedNewFileFailsTheVerificationOfACheckpoint() throws IOException {
+        TableFileVerifier verifier = new TableFileVerifier();
+        Path first = directory.resolve("first");
+        Path second = directory.resolve("second");
+        try (ReplicaStore store = ReplicaStore.open(resources, home)) {
+            put(store, 1, "a", "1");
+            store.checkpoint(first);
+            put(store, 2, "b", "2");
+            store.checkpoint(second);
+        }
+        assertThat(Directories.verifyNewFiles(first, verifier)).isEqualTo(Directories.verifyDatabase(first));
+        Path newest = Directories.list(second).stream()
+                .filter(file -> Directories.isTableFile(file.toString()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        byte[] content = Files.readAllBytes(newest);
+        content[0] ^= 1;
+        Files.write(newest, content);
+
+        assertThatThrownBy(() -> Directories.verifyNewFiles(second, verifier)).hasMessageEndingWith("is damaged");
     }
 
     @Test
