@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
+import org.apache.lucene.index.IndexFileNames;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDB;
 import org.sqlite.SQLiteConnection;
@@ -22,6 +23,7 @@ final class Recipes {
     private Recipes() {}
 
     static DirectoryTablesBuilder rocksDb(DirectoryTablesBuilder tables, Function<TableName, RocksDB> databases) {
+        tables.immutable(file -> file.endsWith(".sst") || file.endsWith(".blob"));
         return tables.checkpoint((table, directory) -> {
             RocksDB database = databases.apply(table);
             synchronized (database) { // Closing the database during a checkpoint can crash the JVM.
@@ -68,7 +70,10 @@ final class Recipes {
     }
 
     static DirectoryTablesBuilder lucene(DirectoryTablesBuilder tables, Lock lock) {
-        return tables.writeLock(table -> lock).appendOnly(file -> true).excluded(file -> file.endsWith(".tmp"));
+        return tables.writeLock(table -> lock)
+                .appendOnly(file -> true)
+                .immutable(IndexFileNames.CODEC_FILE_PATTERN.asMatchPredicate())
+                .excluded(file -> file.endsWith(".tmp"));
     }
 
     static DirectoryTablesBuilder segmentLog(DirectoryTablesBuilder tables, Lock lock) {
