@@ -13,10 +13,14 @@ unpack_encrypted() {
 
 # A command that runs restic and measures it, or nothing.
 restic_meter=()
+restic_cache=(--no-cache)
+restic_backup_options=()
 
-in_restic() { RESTIC_PASSWORD=benchmark "${restic_meter[@]}" restic --quiet --no-cache --repo "${restic_repository:-$work/restic}" "$@" >/dev/null; }
+in_restic() {
+    RESTIC_PASSWORD=benchmark "${restic_meter[@]}" restic --quiet "${restic_cache[@]}" --repo "${restic_repository:-$work/restic}" "$@" >/dev/null
+}
 
-restic_pack() { (cd "$work/data" && in_restic backup .); }
+restic_pack() { (cd "$work/data" && in_restic backup "${restic_backup_options[@]}" .); }
 
 restic_unpack() {
     in_restic restore latest --target "$work/unrestic"

@@ -44,9 +44,16 @@ change() {
     fi
 }
 
+# Waits until the immutable files are two seconds old, as they are in a nightly backup. The node would read a younger file again next time.
+await_age() {
+    while [[ -n $(find -H "$work/data" -name '*.sst' -newermt '2.1 seconds ago' -print -quit 2>/dev/null) ]]; do sleep 0.1; done
+}
+
+remove_workload() { rm -rf "$work"/{data,kv,backups,restored,ops,restic,restic-cache}; }
+
 # Starts a node that has the data of turn 0, and has done nothing yet.
 start_workload() {
-    rm -rf "$work"/{data,kv,backups,restored,ops,restic}
+    remove_workload
     mkdir "$work/backups"
     if is_kv; then
         start_kv
@@ -69,21 +76,31 @@ start_workload() {
 
 bytes_below() { find "$1" -type f -printf '%s\n' | awk '{ sum += $1 } END { printf "%.0f", sum }'; }
 
-# Runs a backup into the directory $2, and prints "$1 milliseconds milliseconds-of-CPU added-bytes" without ending the line.
+# Runs a backup of the process $3 into the directory $2. Prints "$1 milliseconds milliseconds-of-CPU added-bytes read-bytes" without ending
+# the line.
 measure_backup() {
-    local before
+    local before read
     before=$(bytes_below "$2")
     await_compactions
     settle
-    "${@:3}" >"$work/measured"
-    printf '%s %s %s' "$1" "$(<"$work/measured")" $(($(bytes_below "$2") - before))
+    read=$(read_bytes "$3")
+    "${@:4}" >"$work/measured"
+    read=$(($(read_bytes "$3") - read))
+    printf '%s %s %s %s' "$1" "$(<"$work/measured")" $(($(bytes_below "$2") - before)) "$read"
+}
+
+# Prints the times of the backup alone. The sweep that follows must not take CPU time from the next measurement.
+backup_and_sweep() {
+    timed order_backup
+    await_sweep
 }
 
 # Makes the backup $2, and prints a line that begins with $1. Only a backup with the rule of the policy is incremental.
 node_backup() {
     local backup_id=$2 more_fields=',"rule":"default"'
     if [[ $1 == whole ]]; then more_fields=; fi
-    measure_backup "$1" "$work/backups" timed order_backup
+    await_age
+    measure_backup "$1" "$work/backups" "$node" backup_and_sweep
     echo
 }
 
@@ -91,7 +108,9 @@ node_backup() {
 restic_turn() {
     if [[ -z $restic ]]; then return; fi
     local restic_meter=(/usr/bin/time --format %M --output "$work/restic-memory")
-    measure_backup "$1" "$work/restic" timed_command restic_pack
+    # The hard links of the node's snapshots change the ctime of each table file, so restic would read them all.
+    if is_kv; then local restic_backup_options=(--ignore-ctime); fi
+    measure_backup "$1" "$work/restic" "$BASHPID" timed_command restic_pack
     echo " $(<"$work/restic-memory")"
 }
 
@@ -158,27 +177,27 @@ statistics='
         }
         return n % 2 ? list[(n + 1) / 2] : (list[n / 2] + list[n / 2 + 1]) / 2
     }
+    function mean(what, column,   i, sum) {
+        for (i = 1; i <= count[what]; i++) sum += cell[what, i, column]
+        return sum / count[what]
+    }
+    function most(what, column,   i, found) {
+        for (i = 1; i <= count[what]; i++) if (cell[what, i, column] > found) found = cell[what, i, column]
+        return found
+    }
     function ratio(title, value, goal) {
         printf "  %-52s %6.3f%s\n", title, value, (goal ? " (goal: " goal (value > goal ? ", MISSED)" : ")") : "")
         if (goal && value > goal) missed = 1
     }'
 
 judge_series() {
-    awk -v mib="$mib" -v has_goal="$1" -v verdict="$work/verdict" "$statistics"'
-        function mean(what, column,   i, sum) {
-            for (i = 1; i <= count[what]; i++) sum += cell[what, i, column]
-            return sum / count[what]
-        }
-        function most(what, column,   i, found) {
-            for (i = 1; i <= count[what]; i++) if (cell[what, i, column] > found) found = cell[what, i, column]
-            return found
-        }
+    awk -v mib="$mib" -v bytes="$load_bytes" -v has_goal="$1" -v verdict="$work/verdict" "$statistics"'
         function row(title, what, peak) {
             if (!count[what]) return
-            printf "  %-30s %9s %8.0f %8.0f %8s\n", title, (what ~ /restore/ ? "" : sprintf("%.1f", mean(what, BYTES) / mib)),
-                median(what, TIME), median(what, CPU), peak
+            printf "  %-30s %9s %8s %8.0f %8.0f %8s\n", title, (what ~ /restore/ ? "" : sprintf("%.1f", mean(what, BYTES) / mib)),
+                (what ~ /restore/ ? "" : sprintf("%.1f", 100 * median(what, READ) / bytes)), median(what, TIME), median(what, CPU), peak
         }
-        BEGIN { TIME = 2; CPU = 3; BYTES = 4; PEAK = 5 }
+        BEGIN { TIME = 2; CPU = 3; BYTES = 4; READ = 5; PEAK = 6 }
         $1 == "memory" { growth = $2; idle = $3; next }
         { count[$1]++; for (i = 2; i <= NF; i++) cell[$1, count[$1], i] = $i + 0 }
         END {
@@ -187,7 +206,7 @@ judge_series() {
                 if (count["restic-later"]) printf "; restic %.1f MiB, %d ms", cell["restic-later", t, BYTES] / mib, cell["restic-later", t, TIME]
                 print ""
             }
-            printf "  %-30s %9s %8s %8s %8s\n", "", "MiB added", "ms", "CPU ms", "RSS MiB"
+            printf "  %-30s %9s %8s %8s %8s %8s\n", "", "MiB added", "% read", "ms", "CPU ms", "RSS MiB"
             row("whole backup", "whole")
             row("first of a series", "first")
             row("the same in a cold JVM", "cold")
@@ -219,7 +238,7 @@ measure_workloads() {
     for workload in "${workloads[@]}"; do
         [[ $workload =~ ^(log|files|pages|kv-node)$ ]] || fail "WORKLOADS: $workload (expected: log, files, pages or kv-node)"
     done
-    ((turns >= 1 && turns < 100 && ${PAIRS:-1} >= 1)) || fail "TURNS, PAIRS: $turns, ${PAIRS:-} (expected: 1 to 99, and 1 or more)"
+    ((${PAIRS:-1} >= 1)) || fail "PAIRS: $PAIRS (expected: >= 1)"
     if (exec 3<>"/dev/tcp/127.0.0.1/$resp_port") 2>/dev/null; then fail "port $resp_port is taken"; fi
     if command -v restic >/dev/null && [[ -x /usr/bin/time ]]; then restic=yes; else echo "restic or GNU time is missing, so restic is left out"; fi
     for workload in "${workloads[@]}"; do
@@ -246,15 +265,18 @@ measure_workloads() {
 # Measures each part with $1 bytes.
 incremental() {
     local part parts recipient keys=()
-    read -ra parts <<<"${PARTS:-workloads directory bucket}"
+    read -ra parts <<<"${PARTS:-workloads files files-bucket directory bucket}"
     for part in "${parts[@]}"; do
-        [[ $part =~ ^(workloads|directory|bucket)$ ]] || fail "PARTS: $part (expected: workloads, directory or bucket)"
-        if [[ $part == bucket ]]; then require_bucket; fi
+        [[ $part =~ ^(workloads|files|files-bucket|directory|bucket)$ ]] ||
+            fail "PARTS: $part (expected: workloads, files, files-bucket, directory or bucket)"
+        if [[ $part == *bucket ]]; then require_bucket; fi
+        if [[ $part == files ]]; then command -v restic >/dev/null || fail "restic: missing (expected: in the PATH, or PARTS without files)"; fi
     done
     (($1 >= 16 * mib)) || fail "MEBIBYTES: $(($1 / mib)) (expected: >= 16)"
+    ((${TURNS:-1} >= 1 && ${TURNS:-1} < 100)) || fail "TURNS: $TURNS (expected: 1 to 99)"
     ((${ROUNDS:-1} >= 1)) || fail "ROUNDS: $ROUNDS (expected: >= 1)"
     [[ ${DATA:-log} =~ ^(log|files)$ ]] || fail "DATA: $DATA (expected: log or files)"
     if [[ ${ENCRYPT:-no} == yes ]]; then create_keys; fi
-    for part in "${parts[@]}"; do "measure_$part" "$1"; done
-    rm -rf "$work"/{data,kv,backups,restored,ops,restic}
+    for part in "${parts[@]}"; do "measure_${part/-/_}" "$1"; done
+    remove_workload
 }

@@ -21,7 +21,6 @@ directory_round() {
     for kind in "${kinds[@]}"; do
         rm -rf "$work"/backups/*
         node_backup "$kind" "$kind-$1"
-        await_sweep
     done
 }
 
@@ -39,6 +38,7 @@ in_bucket() {
 
 bucket_backup() {
     local backup_id=$1-$2 more_fields=',"rule":"default"'
+    await_age
     in_bucket "$1" timed order_backup
 }
 
@@ -131,7 +131,10 @@ measure_store() {
 
 measure_directory() { measure_store directory "$1"; }
 
-measure_bucket() {
+measure_bucket() { with_bucket measure_store bucket "$1"; }
+
+# Runs a command while the node and restic write to a new bucket.
+with_bucket() {
     local delay_ms=${DELAY_MS:-20} location=s3://benchmark/node restic_repository=s3:$endpoint/benchmark/restic undelayed
     local jvm=("${jvm[@]}" "-Dbucket.endpoint=$endpoint" "-Dbucket.location=$location")
     start_bucket
@@ -143,6 +146,6 @@ measure_bucket() {
     set_delay "$delay_ms"
     echo "bucket: a request takes $(request_ms) ms with the delay, and $undelayed ms without; $(restic version | cut -d ' ' -f 1,2)"
     [[ $(count_requests) == '18 0 18 0 ' ]] || fail "the proxy has counted $(count_requests)(expected: 18 0 18 0)"
-    measure_store bucket "$1"
+    "$@"
     end_bucket
 }

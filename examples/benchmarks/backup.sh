@@ -11,7 +11,7 @@
 #   examples/benchmarks/backup.sh --probes       /health/quick every 5 ms, with and without backups
 #   examples/benchmarks/backup.sh --smoke        a little of everything, to check that the benchmarks work
 #
-# Exits with status 1 if the warm node is slower in a median, or restored data differs.
+# Exits with status 1 if the warm node is slower in a median, or restored data differs. BUILD=no uses the classes of the last run.
 #
 #   ROUNDS=5 TURNS=5 SHARDS="1 4 64" WARM_UPS=3 DIRECTORY=/var/tmp JAVA=java JAVA_OPTIONS="-Xmx64m -XX:+UseSerialGC" examples/benchmarks/backup.sh
 set -euo pipefail
@@ -40,6 +40,7 @@ location=
 restic_repository=
 source examples/benchmarks/backup-encrypted.sh
 source examples/benchmarks/backup-incremental.sh
+source examples/benchmarks/backup-immutable.sh
 source examples/benchmarks/backup-stores.sh
 source examples/benchmarks/delayed-bucket.sh
 
@@ -136,6 +137,9 @@ order_restore() {
 }
 
 cpu_ms() { awk -v tick="$(getconf CLK_TCK)" '{ print ($14 + $15) * 1000 / tick }' "/proc/${1:-$node}/stat"; }
+
+# Prints the bytes that the process $1 and its ended children have read, also from the page cache and from sockets.
+read_bytes() { sed -n 's/^rchar: //p' "/proc/$1/io"; }
 
 # Sends a request to the node, waits for its job, and prints "milliseconds milliseconds-of-CPU".
 timed() {
@@ -316,11 +320,15 @@ small() {
     compare "small files"
 }
 
-huge() {
-    describe_load 64 "$1" 4
+require_space() {
     local free
     free=$(($(df --output=avail -B1 "$work" | tail -n 1)))
-    if ((free < load_bytes * 2)); then fail "$work: $((free / mib)) MiB free (expected: $((load_bytes * 2 / mib)))"; fi
+    if ((free < $1)); then fail "$work: $((free / mib)) MiB free (expected: $(($1 / mib)))"; fi
+}
+
+huge() {
+    describe_load 64 "$1" 4
+    require_space $((load_bytes * 2))
     echo "huge: $files files, $((load_bytes / mib)) MiB, $shard_count shards, ${jvm[*]}"
     local what cold
     for what in backup restore; do
@@ -364,8 +372,10 @@ probes() {
 for tool in curl tar zstd; do command -v $tool >/dev/null || fail "$tool: missing"; done
 if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then fail "port $port is taken"; fi
 
-mvn -q -DskipTests -pl examples/kv-node,examples/benchmarks -am package \
-    dependency:build-classpath -Dmdep.includeScope=runtime -Dmdep.outputFile=target/class-path
+if [[ ${BUILD:-yes} != no ]]; then
+    mvn -q -DskipTests -pl examples/kv-node,examples/benchmarks -am package \
+        dependency:build-classpath -Dmdep.includeScope=runtime -Dmdep.outputFile=target/class-path
+fi
 # Its manifest names the libraries. The directory lib may also hold those of an earlier version.
 class_path=examples/benchmarks/target/benchmarks.jar
 echo "$(grep -m 1 'model name' /proc/cpuinfo | sed 's/.*: //'), $(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg);" \

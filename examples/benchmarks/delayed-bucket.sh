@@ -12,7 +12,7 @@ require_bucket() {
     local tool number
     PATH=$PATH:/usr/sbin
     for tool in weed haproxy restic; do
-        command -v $tool >/dev/null || fail "$tool: missing (expected: in the PATH, or PARTS without bucket)"
+        command -v $tool >/dev/null || fail "$tool: missing (expected: in the PATH, or PARTS without bucket and files-bucket)"
     done
     for ((number = proxy_port; number <= proxy_port + 8; number++)); do
         if (exec 3<>"/dev/tcp/127.0.0.1/$number") 2>/dev/null; then fail "port $number is taken"; fi

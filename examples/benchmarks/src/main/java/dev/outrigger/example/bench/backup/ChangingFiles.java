@@ -57,11 +57,12 @@ public final class ChangingFiles {
         }
     }
 
-    /** Returns the files that a shard has now. */
+    /** Returns the files that a shard has now. Those of the workload {@code files} are immutable. */
     static List<ShardFile> shardFiles(Path root, int shard) throws IOException {
         List<ShardFile> files = new ArrayList<>();
         for (Path file : list(root.resolve(Integer.toString(shard)))) {
-            files.add(ShardFile.of(String.valueOf(file.getFileName()), file));
+            String name = String.valueOf(file.getFileName());
+            files.add(name.endsWith(".sst") ? ShardFile.immutable(name, file) : ShardFile.of(name, file));
         }
         return files;
     }
