@@ -162,6 +162,10 @@ final class NodeProcess implements AutoCloseable {
         return java.output();
     }
 
+    long pid() {
+        return java.pid();
+    }
+
     boolean isAlive() {
         return java.isAlive();
     }

@@ -105,6 +105,10 @@ final class ClusterProcesses implements AutoCloseable {
         return links.orElseThrow();
     }
 
+    List<Long> pids() {
+        return nodes.values().stream().map(Running::pid).toList();
+    }
+
     List<String> names() {
         return ports.keySet().stream().sorted().toList();
     }

@@ -58,12 +58,26 @@ final class BusyStore {
 
     /** Opens the table, fills it with some thousand records, and starts to write. */
     void start(int thousands) throws Exception {
-        Files.createDirectories(data.resolve(LIVE));
-        open(new TableName(LIVE));
+        open();
         for (int i = 0; i < thousands; i++) {
-            table.write(acknowledged.getAndAdd(1_000), 1_000, () -> {});
+            add(1_000);
         }
         new Thread(writer, "writer").start();
+    }
+
+    /** Opens the table without starting the writer. */
+    void open() throws Exception {
+        Files.createDirectories(data.resolve(LIVE));
+        open(new TableName(LIVE));
+    }
+
+    /** Writes records in one transaction, while neither the writer nor a job runs. */
+    void add(int records) throws Exception {
+        table.write(acknowledged.getAndAdd(records), records, () -> {});
+    }
+
+    void close() throws Exception {
+        close(new TableName(LIVE));
     }
 
     private void open(TableName name) throws Exception {
@@ -147,6 +161,6 @@ final class BusyStore {
     void stop() throws Exception {
         isStopped = true;
         writer.get();
-        close(new TableName(LIVE));
+        close();
     }
 }

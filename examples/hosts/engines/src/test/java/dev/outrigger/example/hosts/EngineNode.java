@@ -43,7 +43,7 @@ final class EngineNode implements AutoCloseable {
         DirectoryTables tables = builder.open();
         Backups backups = Backups.builder("node-1", "engine", "1.0", tables, tables, directory.resolve("ops"))
                 .root(location)
-                .policy(BackupPolicy.at(location).incremental(2))
+                .policy(BackupPolicy.at(location).incremental(100))
                 .open();
         OpsSidecar sidecar = OpsSidecar.builder("node-1")
                 .listen("127.0.0.1", 0)

@@ -18,6 +18,17 @@ import org.rocksdb.WriteOptions;
 final class RocksDbEngine implements Engine {
 
     private final Map<Path, RocksDB> databases = new ConcurrentHashMap<>();
+    private final int writeBufferBytes;
+    private final boolean hasBlobFiles;
+
+    RocksDbEngine() {
+        this(1 << 20, false);
+    }
+
+    RocksDbEngine(int writeBufferBytes, boolean hasBlobFiles) {
+        this.writeBufferBytes = writeBufferBytes;
+        this.hasBlobFiles = hasBlobFiles;
+    }
 
     @Override
     public DirectoryTablesBuilder recipe(BusyStore store) {
@@ -44,7 +55,7 @@ final class RocksDbEngine implements Engine {
 
     @Override
     public Table open(Path directory) throws RocksDBException {
-        Options options = new Options().setCreateIfMissing(true).setWriteBufferSize(1 << 20);
+        Options options = new Options().setCreateIfMissing(true).setWriteBufferSize(writeBufferBytes).setEnableBlobFiles(hasBlobFiles);
         RocksDB database = RocksDB.open(options, directory.toString());
         databases.put(directory, database);
         return new Table() {
@@ -98,6 +109,6 @@ final class RocksDbEngine implements Engine {
 
     @Override
     public String toString() {
-        return "RocksDB";
+        return hasBlobFiles ? "RocksDB with blob files" : "RocksDB";
     }
 }
