@@ -28,6 +28,9 @@ final class TransferDatabase implements AutoCloseable {
     private static final String DEFAULT_FAMILY = new String(RocksDB.DEFAULT_COLUMN_FAMILY, UTF_8);
     private static final long WRITE_BUFFER_BYTES = 8L << 20;
 
+    /** The lowest limit of open files. Without a limit, RocksDB reads the index of every table file when it opens a database. */
+    private static final int FEW_FILES = 20;
+
     private final Map<String, ColumnFamilyHandle> families = new TreeMap<>();
     private final ColumnFamilyOptions familyOptions = new ColumnFamilyOptions()
             .setDisableAutoCompactions(true)
@@ -37,7 +40,11 @@ final class TransferDatabase implements AutoCloseable {
 
     private TransferDatabase(Path directory, List<String> names, boolean create) throws RocksDBException {
         List<ColumnFamilyHandle> handles = new ArrayList<>();
-        try (DBOptions options = new DBOptions().setCreateIfMissing(create).setInfoLogLevel(InfoLogLevel.WARN_LEVEL)) {
+        try (DBOptions options = new DBOptions()
+                .setCreateIfMissing(create)
+                .setMaxOpenFiles(FEW_FILES)
+                .setSkipStatsUpdateOnDbOpen(true)
+                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)) {
             rocks = RocksDB.open(
                     options,
                     directory.toString(),
