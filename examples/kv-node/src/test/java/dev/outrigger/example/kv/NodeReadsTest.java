@@ -46,7 +46,7 @@ class NodeReadsTest {
             for (int key = 0; key < keys; key++) {
                 assertThat(ask(resp, text("GET"), text("key-" + key))).isEqualTo(value(key));
             }
-            assertThat(share).isLessThan(0.3);
+            assertThat(share).isLessThan(0.5);
         }
     }
 

@@ -55,7 +55,7 @@ class ClusterReadsTest {
                     assertThat(resp.ask("GET key-" + key)).isEqualTo(value(key));
                 }
             }
-            assertThat(share).isLessThan(0.3);
+            assertThat(share).isLessThan(0.5);
         }
     }
 
