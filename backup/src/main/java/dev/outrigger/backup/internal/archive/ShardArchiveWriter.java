@@ -16,12 +16,13 @@ import java.nio.channels.ClosedByInterruptException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 
 /**
  * Writes the files of one shard into an archive.
  *
- * <p>Reads each file once. Files are sorted by the bytes of their names, and have no times, owners or modes, so equal files give an equal
+ * <p>Reads each file at most once. Files are sorted by the bytes of their names, and have no times, owners or modes, so equal files give an equal
  * tar. The memory does not depend on the files: the list of a few thousand of them, one piece of data, and the memory of the
  * {@link Compression}. If the given list is not sorted, it is copied.
  *
@@ -80,16 +81,22 @@ public final class ShardArchiveWriter {
      */
     public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files)
             throws IOException, InterruptedException {
+        return write(out, header, files, FileShortcut.NONE);
+    }
+
+    /** Writes an archive, and shows each file to a shortcut. That cannot skip any, since it has no access to the tar. */
+    public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files, FileShortcut shortcut)
+            throws IOException, InterruptedException {
         try (CompressedOutput sink = new CompressedOutput(out, compression, recipients, tarBytes(files))) {
-            return write(sink, header, files);
+            return write(sink, header, files, shortcut);
         }
     }
 
     /** Writes the same tar to a sink that compresses it in its own way. */
-    public ArchiveSummary write(TarSink sink, ArchiveHeader header, List<ShardFile> files)
+    public ArchiveSummary write(TarSink sink, ArchiveHeader header, List<ShardFile> files, FileShortcut shortcut)
             throws IOException, InterruptedException {
         try {
-            return writeSorted(sink, header, sortByName(files));
+            return writeSorted(sink, header, sortByName(files), shortcut);
         } catch (ClosedByInterruptException e) {
             throw TransferControl.interruption(e);
         }
@@ -123,7 +130,7 @@ public final class ShardArchiveWriter {
         return true;
     }
 
-    private ArchiveSummary writeSorted(TarSink sink, ArchiveHeader header, List<ShardFile> files)
+    private ArchiveSummary writeSorted(TarSink sink, ArchiveHeader header, List<ShardFile> files, FileShortcut shortcut)
             throws IOException, InterruptedException {
         FileReader reading = new FileReader(transferControl, longest(files));
         Iterator<ShardFile> rest = files.iterator();
@@ -132,12 +139,12 @@ public final class ShardArchiveWriter {
         byte[] first = new HeaderDocument(header, list(group), rest.hasNext()).encode();
         archive.writeMetadataEntry(HeaderDocument.ENTRY_NAME, first);
         sink.separate();
-        Checksums checksums = writeFiles(archive, reading, group);
+        Checksums checksums = writeFiles(archive, reading, group, shortcut);
         while (rest.hasNext()) {
             archive.writeMetadataEntry(Checksums.ENTRY_NAME, checksums.encode());
             group = nextGroup(rest);
             archive.writeMetadataEntry(FileList.ENTRY_NAME, FileList.encode(list(group)));
-            checksums = writeFiles(archive, reading, group);
+            checksums = writeFiles(archive, reading, group, shortcut);
         }
         sink.separate();
         archive.writeMetadataEntry(Checksums.ENTRY_NAME, checksums.encode());
@@ -174,23 +181,29 @@ public final class ShardArchiveWriter {
     }
 
     /** Writes the files of a group, and returns their checksums. */
-    private Checksums writeFiles(ArchiveOutput archive, FileReader reading, List<ShardFile> group)
+    private Checksums writeFiles(ArchiveOutput archive, FileReader reading, List<ShardFile> group, FileShortcut shortcut)
             throws IOException, InterruptedException {
         Checksums checksums = new Checksums(group.size());
         for (int i = 0; i < group.size(); i++) {
-            checksums.set(i, writeFile(archive, reading, group.get(i)));
+            checksums.set(i, writeFile(archive, reading, group.get(i), shortcut));
         }
         return checksums;
     }
 
     /** Writes a file, and returns its checksum. */
-    private int writeFile(ArchiveOutput archive, FileReader reading, ShardFile file)
+    private int writeFile(ArchiveOutput archive, FileReader reading, ShardFile file, FileShortcut shortcut)
             throws IOException, InterruptedException {
         archive.beginFile(file.path(), file.bytes());
+        OptionalInt skipped = shortcut.trySkip(file);
+        if (skipped.isPresent()) {
+            archive.endSkippedFile(file.bytes());
+            return skipped.getAsInt();
+        }
         int crc = reading.read(file, (buffer, length) -> {
             archive.write(buffer, length);
             transferControl.reportTransferred(length);
         });
+        shortcut.wasRead(file, crc);
         archive.endFile(file.bytes());
         return crc;
     }

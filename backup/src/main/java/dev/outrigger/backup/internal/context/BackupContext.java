@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.archive.tar.Compression;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.BackupSource;
@@ -28,6 +29,7 @@ import java.util.random.RandomGenerator;
  * @param random makes names that nobody else uses; safe for use by many threads
  * @param pieces how incremental backups are made
  * @param names returns the names that the checks and routes of the library have in the sidecar
+ * @param knownFiles the immutable files that this process has read
  */
 public record BackupContext(
         String nodeId,
@@ -42,13 +44,46 @@ public record BackupContext(
         Ticker ticker,
         RandomGenerator random,
         PieceSettings pieces,
-        Supplier<LibraryNames> names) {
+        Supplier<LibraryNames> names,
+        KnownFiles knownFiles) {
 
     /** @throws IllegalArgumentException if {@code parallelShards} is negative */
     public BackupContext {
         if (parallelShards < 0) {
             throw new IllegalArgumentException("parallel shards: " + parallelShards + " (expected: >= 0)");
         }
+    }
+
+    /** Creates the context of a new process, which knows no file. */
+    public BackupContext(
+            String nodeId,
+            WriterName writer,
+            String bootId,
+            Product product,
+            BackupSource source,
+            Throttle throttle,
+            int parallelShards,
+            Compression compression,
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random,
+            PieceSettings pieces,
+            Supplier<LibraryNames> names) {
+        this(
+                nodeId,
+                writer,
+                bootId,
+                product,
+                source,
+                throttle,
+                parallelShards,
+                compression,
+                clock,
+                ticker,
+                random,
+                pieces,
+                names,
+                new KnownFiles());
     }
 
     /** Returns a request for a message, with the prefix of the admin API before its path. */

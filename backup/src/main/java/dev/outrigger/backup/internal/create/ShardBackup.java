@@ -60,7 +60,8 @@ public final class ShardBackup {
     }
 
     /** A shard, and where it goes. */
-    private record Target(ArchiveHeader header, ListedShard shard, ObjectName name, Listener listener) {}
+    private record Target(
+            ArchiveHeader header, ListedShard shard, ObjectName name, Listener listener, TableSkipping skipping) {}
 
     public ShardBackup(
             BackupContext context,
@@ -91,6 +92,8 @@ public final class ShardBackup {
             Listener listener)
             throws Exception {
         control.remaining(shards.stream().mapToLong(ListedShard::bytes).sum(), shards.size());
+        TableSkipping skipping = new TableSkipping(context, repository, control, table, names.id(), bases.isPresent());
+        skipping.begin();
         ShardArchiveWriter writer = new ShardArchiveWriter(
                 shards.size() > 1 ? context.compression().withWorkers(0) : context.compression(),
                 repository.files().recipients(),
@@ -100,7 +103,7 @@ public final class ShardBackup {
             List<Callable<Boolean>> work = new ArrayList<>();
             for (ListedShard shard : shards) {
                 work.add(() -> {
-                    Target target = new Target(header(table, shard), shard, names.shard(table, shard.id()), listener);
+                    Target target = new Target(header(table, shard), shard, names.shard(table, shard.id()), listener, skipping);
                     if (bases.isPresent()) {
                         writePieces(writer, workers, target, names.id(), bases.get());
                     } else {
@@ -127,13 +130,15 @@ public final class ShardBackup {
     }
 
     private void writeArchive(ShardArchiveWriter writer, Target target) throws Exception {
+        ShardSkipping skipping = skipping(target, Optional.empty(), Optional.empty());
         try (ObjectSink sink = createSink(target.name(), target.shard().files())) {
             ArchiveSummary summary;
             try {
-                summary = writer.write(sink, target.header(), target.shard().files());
+                summary = writer.write(sink, target.header(), target.shard().files(), skipping);
             } finally {
                 compressing.release();
             }
+            skipping.finish(summary.sha256());
             commit(sink, target, summary, Optional.empty());
         }
     }
@@ -148,19 +153,21 @@ public final class ShardBackup {
                 new SeriesFile.Member(bases.series(), backup),
                 repository.files().recipients(),
                 control)) {
+            Optional<ManifestShard> base =
+                    bases.of(target.header().table(), target.shard().id());
+            ShardSkipping skipping = skipping(target, Optional.of(run), base);
             ArchiveSummary summary;
             compressing.acquire();
             try {
-                Optional<ManifestShard> base =
-                        bases.of(target.header().table(), target.shard().id());
                 summary = run.write(
                         base,
                         ShardArchiveWriter.tarBytes(target.shard().files()),
                         sink -> writer.write(
-                                sink, target.header(), target.shard().files()));
+                                sink, target.header(), target.shard().files(), skipping));
             } finally {
                 compressing.release();
             }
+            skipping.finish(summary.sha256());
             Optional<String> damage = run.damageOfBase();
             if (damage.isPresent() && !recordsDamage.getAndSet(true)) {
                 new ResultWriter(context, repository, control).recordInSeries(bases.series(), damage.get());
@@ -177,6 +184,16 @@ public final class ShardBackup {
                 throw e;
             }
         }
+    }
+
+    private ShardSkipping skipping(Target target, Optional<PieceWriter> run, Optional<ManifestShard> base) {
+        return new ShardSkipping(
+                target.skipping(),
+                target.shard().id(),
+                context.pieces().maxPieceBytes(),
+                control,
+                run,
+                base.map(shard -> shard.file().sha256()));
     }
 
     private void commit(ObjectSink sink, Target target, ArchiveSummary summary, Optional<ShardPieces> pieces)

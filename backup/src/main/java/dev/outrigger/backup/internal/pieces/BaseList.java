@@ -11,12 +11,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
-/** Finds the pieces of a base by their content, with 8 bytes of memory for each. Used by one thread. */
+/** Finds the pieces of a base by their content or their line, with 8 bytes of memory for each. Used by one thread. */
 final class BaseList implements Closeable {
 
     private static final long OFFSET_MASK = 0xffff_ffffL;
+
+    /** The offset of one line in so many is kept. */
+    private static final int LINES_PER_MARK = 32;
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -28,6 +32,8 @@ final class BaseList implements Closeable {
 
     /** Sorted. Each has the first 4 bytes of an id, and the offset of its line. */
     private long[] index = new long[0];
+
+    private long[] marks = new long[0];
 
     /** Creates a base without pieces. */
     BaseList(Path spoolDirectory, ReuseLimit limit) {
@@ -54,9 +60,13 @@ final class BaseList implements Closeable {
         limit.take(needed, shard, control);
         taken = needed;
         long[] entries = new long[needed];
+        marks = new long[(needed + LINES_PER_MARK - 1) / LINES_PER_MARK];
         int count = 0;
         for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
             if (count < needed) {
+                if (count % LINES_PER_MARK == 0) {
+                    marks[count / LINES_PER_MARK] = lines.length();
+                }
                 entries[count++] = keyOf(piece.get().id()) | lines.length();
                 lines.append(piece.get().line());
             }
@@ -83,9 +93,27 @@ final class BaseList implements Closeable {
         return Optional.empty();
     }
 
+    /** Returns the number of lines that can be used. It is less than the list has if the base was cut. */
+    int size() {
+        return index.length;
+    }
+
+    /** Returns a few consecutive lines, counted from 0. The end is exclusive, and at most the {@link #size}. */
+    List<Piece> lines(int from, int to) throws IOException {
+        long begin = marks[from / LINES_PER_MARK];
+        int nextMark = (to + LINES_PER_MARK - 1) / LINES_PER_MARK;
+        long end = nextMark < marks.length ? marks[nextMark] : lines.length();
+        return Arrays.stream(new String(lines.read(begin, (int) (end - begin)), US_ASCII).split("\n", -1))
+                .skip(from % LINES_PER_MARK)
+                .limit((long) to - from)
+                .map(Piece::parse)
+                .toList();
+    }
+
     @Override
     public void close() throws IOException {
         index = new long[0];
+        marks = new long[0];
         limit.release(taken);
         taken = 0;
         lines.close();

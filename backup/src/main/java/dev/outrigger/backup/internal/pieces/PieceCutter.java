@@ -54,15 +54,25 @@ final class PieceCutter implements TarSink {
         this.isTiny = tarBytes < maxBytes / TINY;
     }
 
+    /** Tells whether the content of an entry, with its padding, shares no piece with anything else. A tar with such an entry is not tiny. */
+    static boolean isLarge(long contentBytes, int maxBytes) {
+        return contentBytes >= maxBytes / LARGE;
+    }
+
+    /** Returns the length of content with its padding. */
+    static long padded(long contentBytes) {
+        return contentBytes + (-contentBytes & (BLOCK_BYTES - 1));
+    }
+
     @Override
     public void beginEntry(String name, byte[] header, long contentBytes) throws IOException {
-        if (contentBytes >= maxBytes / LARGE) {
+        if (isLarge(contentBytes, maxBytes)) {
             write(header, header.length);
             cut();
             cutsAfterEntry = true;
             return;
         }
-        long entryBytes = header.length + contentBytes + (-contentBytes & (BLOCK_BYTES - 1));
+        long entryBytes = header.length + padded(contentBytes);
         if (pieceBytes + entryBytes > maxBytes) {
             cut();
         }

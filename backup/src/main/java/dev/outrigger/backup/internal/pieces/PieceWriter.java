@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.pieces;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.archive.tar.Digests;
@@ -26,10 +28,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.crypto.Mac;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one run: those pieces of a shard that its base lacks, and the text of its list. Only the content decides whether a piece is used
- * again. Used by one thread, once.
+ * Writes one run: those pieces of a shard that its base lacks, and the text of its list. The content decides whether a piece is used
+ * again, unless the caller vouches for it by {@link #tryCopyFromBase}. Used by one thread, once.
  */
 public final class PieceWriter implements Closeable {
 
@@ -50,6 +53,10 @@ public final class PieceWriter implements Closeable {
     /** The piece that is being read. */
     private PieceBuffer buffer;
 
+    /** Set while the tar is written. */
+    private @Nullable UnreadPieces unread;
+
+    private int pieceCount;
     private long bytes;
     private long addedBytes;
 
@@ -95,9 +102,11 @@ public final class PieceWriter implements Closeable {
             if (earlier.isPresent()) {
                 load(base, earlier.get());
             }
+            unread = new UnreadPieces(base, listed, check, workers.requests(), control);
             try {
                 return tar.writeTo(sink(base, listed, tarBytes));
             } finally {
+                unread = null;
                 buffer.release();
                 uploads.stop();
             }
@@ -158,6 +167,32 @@ public final class PieceWriter implements Closeable {
             uploads.reuseOrSend(buffer, known.get(), check);
         }
         buffer = next;
+        pieceCount++;
+    }
+
+    /** Tells whether the pieces of a file have nothing but its content and padding. */
+    public static boolean hasOwnPieces(long fileBytes, int maxPieceBytes) {
+        return PieceCutter.isLarge(fileBytes, maxPieceBytes);
+    }
+
+    /** Returns how many pieces have ended. After the header of a file with pieces of its own, this is the line of its first one. */
+    public int pieceCount() {
+        return pieceCount;
+    }
+
+    /**
+     * Adds the pieces that a file has in the base, in place of its content and padding. Called after the header of a file with pieces of
+     * its own.
+     *
+     * @return false if a piece cannot be used; nothing was added then
+     */
+    public boolean tryCopyFromBase(int firstLine, long fileBytes) throws IOException {
+        int maxPieceBytes = context.pieces().maxPieceBytes();
+        return requireNonNull(unread).tryCopy(firstLine, PieceCutter.padded(fileBytes), maxPieceBytes, piece -> {
+            uploads.reuse(workers.newBuffer(), piece);
+            pieceCount++;
+            addLines(MAX_WAITING_PIECES);
+        });
     }
 
     /** Adds the pieces that are at the location to the list, and waits until at most so many are left. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.outrigger.backup.internal.archive.ArchiveHeader;
+import dev.outrigger.backup.internal.archive.FileShortcut;
 import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
@@ -125,7 +126,8 @@ class PieceCutterTest {
         writer().write(
                         new PieceCutter(receiver, MAX, ShardArchiveWriter.tarBytes(shardFiles())),
                         header(time),
-                        shardFiles());
+                        shardFiles(),
+                        FileShortcut.NONE);
         return pieces;
     }
 

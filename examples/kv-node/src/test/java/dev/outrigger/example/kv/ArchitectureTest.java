@@ -55,7 +55,7 @@ class ArchitectureTest {
         SERVER("netty.."),
         BACKUP_STORAGE(
                 "backup.[directory|location|peer|spi|store]..",
-                "backup.internal.[archive|calendar|context|disk|encryption|host|manifest|names|pieces|repository|state].."),
+                "backup.internal.[archive|calendar|context|disk|encryption|host|known|manifest|names|pieces|repository|state].."),
         BACKUP_FEATURES,
         BACKUP_SERVICE("backup", "backup.internal.[cluster|http|jobs|metrics|node|schedule|task|upkeep].."),
         TOOL("backup.tool.."),

@@ -35,6 +35,11 @@ public final class ArchiveOutput {
         sink.endEntry(counted(TarLayout.padding(bytes)));
     }
 
+    /** Ends a file with the given length, whose content and padding the sink has got in another way. */
+    public void endSkippedFile(long bytes) {
+        rawBytes += bytes + TarLayout.padding(bytes).length;
+    }
+
     /** Completes the archive. */
     public ArchiveSummary finish(long entries) throws IOException {
         byte[] end = counted(TarLayout.end());

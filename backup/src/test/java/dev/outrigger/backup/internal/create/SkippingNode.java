@@ -1,0 +1,300 @@
+package dev.outrigger.backup.internal.create;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import dev.outrigger.backup.ManualTicker;
+import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.TestRepository;
+import dev.outrigger.backup.internal.archive.tar.Compression;
+import dev.outrigger.backup.internal.cluster.AssignedShardBackup;
+import dev.outrigger.backup.internal.cluster.ClusterTableBackup;
+import dev.outrigger.backup.internal.cluster.LastLock;
+import dev.outrigger.backup.internal.cluster.MemberClient;
+import dev.outrigger.backup.internal.cluster.ReusableShards;
+import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.internal.context.ReuseLimit;
+import dev.outrigger.backup.internal.known.KnownFiles;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.ChangeRecordName;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.pieces.Piece;
+import dev.outrigger.backup.internal.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ChangedFiles;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.naming.LibraryNames;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/** A node that backs up {@link ImmutableTables} to a location in memory. Its backups are b1, b2 and so on. */
+final class SkippingNode {
+
+    static final int PIECE_BYTES = 2048;
+    static final WriterName WRITER = new WriterName("n1");
+
+    final MemoryStore store = new MemoryStore();
+    final ImmutableTables tables;
+
+    /** Sees the requests of backups, and not those of the test. */
+    MemoryStore.Hook hook = new MemoryStore.Hook() {};
+
+    KnownFiles known = new KnownFiles();
+    ReuseLimit reuseLimit = new ReuseLimit();
+    Throttle throttle = Throttle.NONE;
+    int seriesLength = 1_000;
+    int pieceBytes = PIECE_BYTES;
+    int parallelShards;
+
+    /** Whether the shards are written as by a member of a cluster. */
+    boolean isMember;
+
+    /** That of the last attempt. */
+    RecordingControl control = new RecordingControl();
+
+    private final Path spool;
+    private final Random names = new Random(1);
+    private int backups;
+
+    SkippingNode(ImmutableTables tables, Path spool) {
+        this.tables = tables;
+        this.spool = spool;
+    }
+
+    void restart() {
+        known = new KnownFiles();
+    }
+
+    BackupRepository repository() {
+        return TestRepository.repository(store);
+    }
+
+    /** Completes the next backup, checks that it has what the disk has, and returns the paths that it has read. */
+    List<String> backUp(String... only) throws Exception {
+        assertThat(next(new RecordingControl(), only).run().status()).isEqualTo("completed");
+        requireSameAsDisk();
+        return tables.opened();
+    }
+
+    /** Returns the first attempt at the next backup. */
+    BackupAttempt next(RecordingControl newControl, String... only) {
+        backups++;
+        return again(newControl, only);
+    }
+
+    /** Returns another attempt at the last backup. */
+    BackupAttempt again(RecordingControl newControl, String... only) {
+        control = newControl;
+        tables.clearOpened();
+        MemoryStore client = store.newClient();
+        client.setHook(hook);
+        BackupRepository repository = TestRepository.repository(client);
+        BackupContext context = context();
+        BackupRequest request = new BackupRequest(
+                last(),
+                TestRepository.MEMORY,
+                List.of(only).stream().map(TableName::new).toList(),
+                "token-" + backups,
+                Instant.EPOCH.plusSeconds(backups),
+                Optional.of(TestLocation.RULE));
+        TableWriter writer =
+                isMember ? ClusterTableBackup.writer(new Member(context, repository)) : new LocalTableWriter();
+        return new BackupAttempt(
+                context,
+                writer,
+                request,
+                repository,
+                new StoreCapabilities(true, true),
+                "job-" + backups,
+                isMember ? JobControl.NONE : control);
+    }
+
+    BackupContext context() {
+        return new BackupContext(
+                "n1",
+                WRITER,
+                "boot-1",
+                TestLocation.PRODUCT,
+                tables,
+                throttle,
+                parallelShards,
+                new Compression(1, 0),
+                () -> Instant.EPOCH,
+                ManualTicker.slowTables(),
+                names,
+                new PieceSettings((location, rule) -> seriesLength, pieceBytes, spool, reuseLimit),
+                LibraryNames::unchanged,
+                known);
+    }
+
+    BackupId last() {
+        return new BackupId("b" + backups);
+    }
+
+    Manifest manifest() throws Exception {
+        return repository().manifests().backup(last()).orElseThrow();
+    }
+
+    List<ManifestShard> shards() throws Exception {
+        return manifest().tables().stream()
+                .flatMap(table -> table.shards().stream())
+                .toList();
+    }
+
+    List<Piece> pieces(ManifestShard shard) throws IOException {
+        List<Piece> pieces = new ArrayList<>();
+        try (PieceList list = repository().pieces().list(shard)) {
+            for (Optional<Piece> next = list.next(); next.isPresent(); next = list.next()) {
+                pieces.add(next.get());
+            }
+        }
+        return pieces;
+    }
+
+    byte[] tar(ManifestShard shard) throws IOException {
+        try (InputStream in = new ZstdInputStreamNoFinalizer(
+                shard.pieces().isPresent()
+                        ? repository().pieces().open(shard, UnaryOperator.identity())
+                        : repository().read(shard.file()).orElseThrow())) {
+            return in.readAllBytes();
+        }
+    }
+
+    void requireSameAsDisk() throws Exception {
+        for (ManifestTable table : manifest().tables()) {
+            for (ManifestShard shard : table.shards()) {
+                byte[] tar = tar(shard);
+                assertThat(shard.rawBytes()).isEqualTo(tar.length);
+                assertThat(files(tar)).isEqualTo(tables.contents(table.name(), shard.id()));
+            }
+        }
+    }
+
+    private static Map<String, String> files(byte[] tar) throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        try (TarArchiveInputStream in = new TarArchiveInputStream(new ByteArrayInputStream(tar))) {
+            for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                if (!entry.getName().startsWith("__outrigger")) {
+                    files.put(entry.getName(), ImmutableTables.hash(in.readAllBytes()));
+                }
+            }
+        }
+        return files;
+    }
+
+    /** Returns the lines of the last attempt's log that say why it has read everything. */
+    List<String> reasons() {
+        return control.messages().stream()
+                .filter(line -> line.startsWith("reads every file"))
+                .toList();
+    }
+
+    List<ChangedFiles> records() throws IOException {
+        List<ChangedFiles> records = new ArrayList<>();
+        for (ChangeRecordName name : repository().changes().list(WRITER)) {
+            records.add(repository().changes().read(WRITER, name).orElseThrow().files());
+        }
+        return records;
+    }
+
+    void removeRecords() throws IOException {
+        for (ChangeRecordName name : repository().changes().list(WRITER)) {
+            store.delete(name.file());
+        }
+    }
+
+    /** Leads all shards, and writes them when it is polled. */
+    private final class Member implements MemberClient {
+
+        private final LastLock lastLock = new LastLock();
+        private final BackupContext process;
+        private final BackupRepository repository;
+
+        Member(BackupContext process, BackupRepository repository) {
+            this.process = process;
+            this.repository = repository;
+        }
+
+        @Override
+        public List<TableName> tables() {
+            return tables.tables();
+        }
+
+        @Override
+        public Set<Integer> shards(TableName table) {
+            return tables.shards(table);
+        }
+
+        @Override
+        public Optional<NodeAddress> leader(TableName table, int shard) {
+            return Optional.of(new NodeAddress("n1"));
+        }
+
+        @Override
+        public String submit(NodeAddress member, ShardBackupRequest request) {
+            return request.id();
+        }
+
+        @Override
+        public Progress poll(NodeAddress member, ShardBackupRequest request, String job) {
+            try {
+                return new Done(new AssignedShardBackup(
+                                process, request, repository, control, ReusableShards.of(List.of()), lastLock)
+                        .run());
+            } catch (Exception e) {
+                return new Failed(e.toString());
+            }
+        }
+
+        @Override
+        public List<MemberEncryption> encryption(BackupRequest request) {
+            return List.of();
+        }
+
+        @Override
+        public void cancel(NodeAddress member, String job) {}
+
+        @Override
+        public Duration memberTimeout() {
+            return Duration.ofMinutes(1);
+        }
+
+        @Override
+        public Duration leaderDeadline() {
+            return Duration.ofMinutes(1);
+        }
+
+        @Override
+        public Instant now() {
+            return Instant.EPOCH;
+        }
+
+        @Override
+        public void pause() {}
+    }
+}
