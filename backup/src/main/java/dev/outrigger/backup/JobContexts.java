@@ -61,7 +61,8 @@ final class JobContexts {
                 backup.throttle(),
                 settings.parallelShards,
                 new DamageReporter(backup, repositories, metrics),
-                new RestorePriority());
+                new RestorePriority(),
+                backup.knownFiles());
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
         locations.addAll(settings.roots);
         Replacement replacement = new Replacement(

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.context;
 
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.Throttle;
@@ -15,6 +16,7 @@ import dev.outrigger.backup.spi.Throttle;
  * @param parallelShards how many shards are fetched at once; 1 or more
  * @param damageListener receives the damage that a restore finds
  * @param priority has rehearsals give way to restores
+ * @param knownFiles those of the node's backups; a restore drops what they say about its table
  */
 public record RestoreContext(
         String product,
@@ -24,7 +26,8 @@ public record RestoreContext(
         Throttle rehearsalThrottle,
         int parallelShards,
         DamageListener damageListener,
-        RestorePriority priority) {
+        RestorePriority priority,
+        KnownFiles knownFiles) {
 
     /** @throws IllegalArgumentException if {@code parallelShards} is less than 1 */
     public RestoreContext {
@@ -33,7 +36,7 @@ public record RestoreContext(
         }
     }
 
-    /** Creates the settings of a node whose rehearsals have the throttle of its restores. */
+    /** Creates the settings of a node whose rehearsals have the throttle of its restores, and that knows no file. */
     public RestoreContext(
             String product,
             RestoreTarget target,
@@ -42,7 +45,7 @@ public record RestoreContext(
             int parallelShards,
             DamageListener damageListener,
             RestorePriority priority) {
-        this(product, target, plans, throttle, throttle, parallelShards, damageListener, priority);
+        this(product, target, plans, throttle, throttle, parallelShards, damageListener, priority, new KnownFiles());
     }
 
     /** Returns the settings of a rehearsal, which stops when a restore needs the node. */
@@ -51,7 +54,7 @@ public record RestoreContext(
             priority.throwIfRestoring();
             return rehearsalThrottle.delay(bytes);
         };
-        return new RestoreContext(product, target, plans, stopping, stopping, parallelShards, damageListener, priority);
+        return new RestoreContext(product, target, plans, stopping, stopping, parallelShards, damageListener, priority, knownFiles);
     }
 
     /**
