@@ -106,7 +106,7 @@ function conditions(backup, isListed, details) {
         Added: backup.series && bytes(backup.added_bytes),
         Series: backup.series && `${backup.series} (incremental backups that share data)`,
         State: condition(backup),
-        Verified: backup.verified_at ? dateTime(backup.verified_at) + (isStored ? `, without the key. ${NOT_DECRYPTED}` : '') : 'never',
+        Verified: backup.verified_at ? dateTime(backup.verified_at) + (isStored ? `. ${NOT_DECRYPTED}` : '') : 'never',
         'Test restore': proven ? `passed on ${dateTime(proven)}` : isListed && 'never', // Only the list tells.
         'Public keys': backup.encrypted && !backup.key_missing && recipients(backup.recipients ?? []),
         Lock: lock(backup),

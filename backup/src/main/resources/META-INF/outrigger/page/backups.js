@@ -109,7 +109,7 @@ function row(backup, shared, state) {
         h('td', { class: 'fit' }, condition(backup),
             backup.verified_at && backup.status !== 'damaged' && [
                 h('small', {}, `${isOnlyChecked(backup) ? 'checksums OK' : 'verified'} ${ago(backup.verified_at)}`),
-                isOnlyChecked(backup) && h('small', {}, 'not decrypted'),
+                isOnlyChecked(backup) && backup.encrypted && h('small', {}, 'not decrypted'),
             ]),
         h('td', { class: 'fit proven', 'data-label': 'test restore' }, proven ? ['passed ', h('small', {}, ago(proven))] : 'never'),
         state.status?.may_write && h('td', { class: 'wide' }, h('div', { class: 'actions' }, actions(backup, state))));

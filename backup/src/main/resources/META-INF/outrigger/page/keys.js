@@ -8,7 +8,7 @@ import { dateTime } from './text.js';
 export const NOT_DECRYPTED = 'Only the signature, sizes and checksums were checked. That does not show that the backup can be restored.';
 
 /**
- * Tells whether the last verification has not decrypted a backup.
+ * Tells whether the last verification has compared only the sizes and hashes of a backup.
  *
  * @type {(backup: Backup) => boolean}
  */

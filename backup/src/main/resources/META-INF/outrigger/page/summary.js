@@ -143,5 +143,5 @@ function lastTestRestore(catalog) {
 
 /** @type {(backup: Backup) => string} */
 const lastVerified = backup => (isOnlyChecked(backup)
-    ? `The checksums of a backup were compared ${ago(backup.verified_at)}, but it was not decrypted.`
+    ? `The checksums of a backup were compared ${ago(backup.verified_at)}, but it was not ${backup.encrypted ? 'decrypted' : 'unpacked'}.`
     : `A backup was verified ${ago(backup.verified_at)}, but not restored.`);
