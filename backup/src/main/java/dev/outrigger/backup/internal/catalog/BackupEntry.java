@@ -57,7 +57,7 @@ public record BackupEntry(
      * When a backup was last checked.
      *
      * @param verifiedAt when the last verification ended that could read the manifest
-     * @param storedOnly whether that one found no damage, but had no key
+     * @param storedOnly whether that one found no damage, but compared only lengths and hashes
      * @param readAt when a verification has last unpacked the backup, which needs the key; empty if none has, or the backup is damaged
      * @param provenAt the same for a rehearsal that has restored it
      */

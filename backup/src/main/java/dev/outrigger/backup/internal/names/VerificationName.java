@@ -49,7 +49,7 @@ public record VerificationName(BackupId id, Outcome outcome, Instant time, Strin
          * about the other files, and each node sees for itself whether it can read a manifest.
          */
         UNREADABLE,
-        /** All files have the right length and hash. They are encrypted, and the verifying node had no key. */
+        /** All files have the right length and hash. Nothing was unpacked: the node had no key, or has read a newer backup of the series. */
         VERIFIED_STORED,
         /** All files are undamaged. */
         VERIFIED,
