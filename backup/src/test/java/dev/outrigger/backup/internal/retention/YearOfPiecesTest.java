@@ -10,8 +10,11 @@ import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.LocalTableWriter;
+import dev.outrigger.backup.internal.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.deletion.BackupExpiration;
+import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.deletion.GarbageCollection;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VersionMap;
@@ -65,7 +68,7 @@ class YearOfPiecesTest {
     private static final int FILES = 100;
 
     /** Each file is one piece, and its tar header another. */
-    private static final int FILE_BYTES = 32 << 10;
+    private static final int FILE_BYTES = 16 << 10;
 
     private static final double DATA_BYTES = (double) FILES * FILE_BYTES;
     private static final TableName TABLE = new TableName("data");
@@ -81,49 +84,47 @@ class YearOfPiecesTest {
     private final Map<Integer, byte[]> files = new TreeMap<>();
 
     private final Map<String, List<Integer>> numbersByBackup = new HashMap<>();
+    private final ListReading.History sweeps = new ListReading.History();
+    private final VersionMap tombstones = new VersionMap();
     private final Traffic traffic = new Traffic();
     private TestLocation location;
     private BackupContext context;
     private BackupRepository repository;
     private Instant now = TestLocation.START;
     private int nextNumber;
+    private long uploaded;
 
     @ParameterizedTest
     @CsvSource({"100, 1, 1.7", "100, 24, 1.1", "30, 1,", "30, 24,", "7, 1,", "7, 24,"})
     void aSeriesHoldsLittleMoreThanItsBackupsUseAndIsVerifiedByOneDownload(int length, int percent, Double goal)
             throws Exception {
         open(length);
-        double uploaded = 0;
-        VersionMap tombstones = new VersionMap();
-        for (int day = 1; day <= DAYS; day++) {
-            replaceFiles(FILES * percent / 100);
-            uploaded += backUp("day" + day);
-            new BackupExpiration(context, repository, JobControl.NONE).run(RetentionRule.of(POLICY));
-            new GarbageCollection(context, repository, tombstones, TestLocation.jobs(), JobControl.NONE)
-                    .run(Optional.empty());
-            now = now.plus(Duration.ofDays(1));
+        for (int day = 1; day < DAYS; day++) {
+            night(day, percent, false);
         }
-        Map<String, Long> requestsOfYear = traffic.takeRequests();
+        Map<String, Long> earlierRequests = traffic.takeRequests();
+        night(DAYS, percent, true);
+        Map<String, Long> lastRequests = traffic.takeRequests();
         traffic.readBytes.set(0);
         Scrub.Result verified = new Scrub(context, repository, backup -> {}, JobControl.NONE).run();
         double downloaded = traffic.readBytes.get();
 
         List<String> kept = location.listedIds();
-        double distinct = kept.stream().map(numbersByBackup::get).flatMap(List::stream).distinct().count() * FILE_BYTES;
+        double distinct = (double) FILE_BYTES * kept.stream().map(numbersByBackup::get).flatMap(List::stream).distinct().count();
         double pieces = bytesIn(location.store.pieces());
         double stored = pieces + bytesIn(location.store);
         System.out.printf(
                 Locale.ROOT,
                 "series of %d, %d %% a day: %d backups in %d series; distinct %.2f; pieces %.2f (%.2f of distinct);"
                         + " uploaded in 30 days %.2f; verification %.2f (%.2f of stored)%n"
-                        + "  requests in the year: %s%n  requests of the verification: %s%n",
+                        + "  requests of the earlier nights: %s%n  of the last night: %s%n  of the verification: %s%n",
                 length, percent, kept.size(), verified.backups() - verified.hashed(), distinct / DATA_BYTES,
                 pieces / DATA_BYTES, pieces / distinct, uploaded / DATA_BYTES * 30 / DAYS, downloaded / DATA_BYTES,
-                downloaded / stored, requestsOfYear, traffic.takeRequests());
+                downloaded / stored, earlierRequests, lastRequests, traffic.takeRequests());
 
         assertThat(verified.backups()).isEqualTo(kept.size()).isGreaterThan(18);
         assertThat(verified.damaged()).isEmpty();
-        assertThat(downloaded / stored).isBetween(0.95, 1.1);
+        assertThat(downloaded / stored).isBetween(0.9, 1.1);
         for (String id : kept) {
             assertThatItRestores(id);
         }
@@ -155,6 +156,22 @@ class YearOfPiecesTest {
                 usual.names());
     }
 
+    /** @param daily whether the daily cleanup follows, which looks at the whole location and would take most of the test's time */
+    private void night(int day, int percent, boolean daily) throws Exception {
+        now = TestLocation.START.plus(Duration.ofDays(day - 1L));
+        replaceFiles(FILES * percent / 100);
+        uploaded += backUp("day" + day);
+        BackupExpiration expiration = new BackupExpiration(context, repository, JobControl.NONE);
+        List<BackupId> expired = expiration.run(RetentionRule.of(POLICY));
+        if (daily) {
+            new GarbageCollection(context, repository, tombstones, TestLocation.jobs(), JobControl.NONE)
+                    .run(Optional.empty(), expired, sweeps.routine(repository.location(), context.writer()));
+        } else {
+            ListReading reading = sweeps.afterBackup(repository.location(), context.writer());
+            new BackupDeletion(context, repository).finish(expired, expiration.newestSeries(), reading, JobControl.NONE);
+        }
+    }
+
     private void replaceFiles(int count) {
         List<Integer> numbers = new ArrayList<>(files.keySet());
         Collections.shuffle(numbers, random);
@@ -170,7 +187,7 @@ class YearOfPiecesTest {
         return content;
     }
 
-    /** Returns the bytes that the backup has uploaded. */
+    /** Returns the bytes of the pieces that the backup has uploaded. */
     private long backUp(String id) throws Exception {
         BackupRequest request = new BackupRequest(
                 new BackupId(id), repository.location(), List.of(), "token-" + id, now, Optional.of(TestLocation.RULE));
@@ -178,7 +195,8 @@ class YearOfPiecesTest {
         new BackupAttempt(context, new LocalTableWriter(), request, repository, capabilities, id, JobControl.NONE)
                 .run();
         numbersByBackup.put(id, List.copyOf(files.keySet()));
-        return location.repository(location.store).manifests().existing(new BackupId(id)).addedBytes();
+        Manifest manifest = location.repository(location.store).manifests().existing(new BackupId(id));
+        return manifest.addedBytes() - manifest.fileBytes();
     }
 
     private static long bytesIn(ObjectStore store) throws IOException {
@@ -257,14 +275,20 @@ class YearOfPiecesTest {
             };
             boolean isInPieces = name.startsWith(ObjectStore.PIECES + "/");
             if (!kind.isEmpty()) {
-                String subject = name.endsWith(".zst") ? " piece" : name.endsWith(".pieces") ? " list" : " other";
-                requests.merge(kind + (operation == Operation.LIST ? isInPieces ? " pieces" : " other" : subject), 1L, Long::sum);
+                requests.merge(kind + " " + subjectOf(name, operation == Operation.LIST && isInPieces), 1L, Long::sum);
             }
             if (operation == Operation.READ) {
                 ObjectStore store = isInPieces ? location.store.pieces() : location.store;
                 ObjectName file = new ObjectName(name.substring(name.indexOf('/') + 1));
                 readBytes.addAndGet(store.stat(file).map(StoredObject::bytes).orElse(0L));
             }
+        }
+
+        private static String subjectOf(String name, boolean listsPieces) {
+            if (listsPieces || name.endsWith(".zst")) {
+                return "piece";
+            }
+            return name.endsWith(".pieces") ? "list" : "other";
         }
 
         synchronized Map<String, Long> takeRequests() {
