@@ -66,9 +66,9 @@ public final class OpenFileSurvey {
                 && !look.written().get().contains(file.inode());
     }
 
-    /** Returns false if the system does not tell which files are open. No file is at rest then. */
-    public synchronized boolean isKnown() {
-        return look().written().isPresent();
+    /** Returns false if the system does not tell which files are open. No file is at rest then. Causes no look. */
+    public boolean isKnown() {
+        return OpenFiles.isTold(process);
     }
 
     private Look look() {

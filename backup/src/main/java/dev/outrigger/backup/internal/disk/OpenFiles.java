@@ -77,7 +77,12 @@ public final class OpenFiles {
 
     private OpenFiles(Path process) {
         this.process = process;
-        this.isKnown = Files.isReadable(process.resolve("fdinfo")) && Files.isReadable(process.resolve("maps"));
+        this.isKnown = isTold(process);
+    }
+
+    /** Returns whether the system tells what is open. */
+    static boolean isTold(Path process) {
+        return Files.isReadable(process.resolve("fdinfo")) && Files.isReadable(process.resolve("maps"));
     }
 
     /**

@@ -129,7 +129,7 @@ class OpenFileSurveyTest {
     void theAgeCountsAtTheTimeOfTheLook() throws IOException {
         setAge(Duration.ofMillis(1500));
         OpenFileSurvey survey = new OpenFileSurvey(PROCESS, clock);
-        assertThat(survey.isKnown()).isTrue();
+        assertThat(isAtRest(survey)).isFalse();
         clock.advance(Duration.ofMillis(900));
         assertThat(isAtRest(survey)).isFalse();
     }
@@ -146,6 +146,7 @@ class OpenFileSurveyTest {
     void nothingIsAtRestWhereTheSystemDoesNotTellWhatIsOpen() {
         OpenFileSurvey survey = new OpenFileSurvey(directory.resolve("no-proc"), clock);
         assertThat(survey.isKnown()).isFalse();
+        assertThat(new OpenFileSurvey().isKnown()).isTrue();
         assertThat(isAtRest(survey)).isFalse();
     }
 
