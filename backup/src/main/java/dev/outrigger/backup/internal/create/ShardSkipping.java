@@ -121,7 +121,7 @@ final class ShardSkipping implements FileShortcut {
             return Optional.of(base.isEmpty() ? FullRead.NO_BASE : FullRead.UNKNOWN_BASE);
         }
         if (inBase.isEmpty()) {
-            return Optional.of(FullRead.UNKNOWN_FILES);
+            return Optional.of(survey.isKnown() ? FullRead.UNKNOWN_FILES : FullRead.UNKNOWN_WRITERS);
         }
         if (table.hasChanged()) {
             return Optional.of(FullRead.CHANGE_RECORD);
