@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.http.BackupOverview;
 import dev.outrigger.backup.internal.http.BackupRoutes;
 import dev.outrigger.backup.internal.http.CatalogRoutes;
+import dev.outrigger.backup.internal.http.ChangedFileRoutes;
 import dev.outrigger.backup.internal.http.DroppedTableRoutes;
 import dev.outrigger.backup.internal.http.JobResponse;
 import dev.outrigger.backup.internal.http.JobRoutes;
@@ -346,6 +347,7 @@ public final class Backups implements Extension, AutoCloseable {
                 new BackupOverview(services, maintenance, this::locations, this::node, locationCheck::requestFailed);
         routes.addAll(CatalogRoutes.of(maintenance, overview, latest, jobs, sidecar));
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
+        routes.addAll(ChangedFileRoutes.of(services, sidecar));
         routes.addAll(ReplacementRoutes.of(services.replacement(), search::note, sidecar));
         routes.addAll(RestoreRoutes.of(restores, maintenance, jobs, sidecar));
         return DryRunGuard.protect(

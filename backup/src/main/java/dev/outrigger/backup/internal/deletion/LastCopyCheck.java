@@ -86,6 +86,9 @@ final class LastCopyCheck {
 
     /** Counts only copies that nobody deletes at the same time. */
     private void require(WriterBackup backup, List<WriterBackup> backups) throws IOException, RejectedRequestException {
+        if (backup.soundCopy().isPresent()) { // No other copy is as good.
+            throw lastCopy(backup.id(), backup.soundCopy().get().reason());
+        }
         Iterator<WriterBackup> others = backups.stream()
                 .filter(other -> !other.id().equals(backup.id()))
                 .sorted(WriterBackup.NEWEST_FIRST)

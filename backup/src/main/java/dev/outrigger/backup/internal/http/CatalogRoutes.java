@@ -168,14 +168,19 @@ public final class CatalogRoutes {
     private static final Operation DELETE = DESTRUCTIVE
             .requiredQuery("location", JsonSchema.string(), "The location of the backup.")
             .query("unfinished", FLAG, "Removes an incomplete backup of a node that has died.")
-            .query("last", FLAG, "Deletes the backup even if it has the last good copy of a table.")
+            .query(
+                    "last",
+                    FLAG,
+                    "Deletes the backup even if it has the last good copy of a table, or is kept for a changed file.")
             .query(
                     "dry_run",
                     FLAG,
                     "Deletes nothing, and only counts the files and bytes that would be removed." + ALSO_IN_BODY)
             .responses(202, "The backup is deleted, and a job removes its files.", Response.JSON, JOB)
             .error(404, BackupRoutes.NO_BACKUP)
-            .error(409, "The backup has the last good copy of a table, a restore uses it, or this node is writing it.");
+            .error(
+                    409,
+                    "The backup has the last good copy of a table or is kept for a changed file, a restore uses it, or this node is writing it.");
 
     private static final Operation FORGET_RESTORE = AT_LOCATION
             .requiredQuery("location", JsonSchema.string(), "The location of the backup.")
@@ -191,7 +196,7 @@ public final class CatalogRoutes {
                     "older_than",
                     JsonSchema.string(),
                     "Deletes only backups written before this time, such as 2026-01-31T00:00:00Z.")
-            .query("last", FLAG, "Deletes the last good copies of tables too.")
+            .query("last", FLAG, "Deletes the last good copies of tables, and the backups kept for changed files, too.")
             .query("own", FLAG, "Required to delete the backups of this node's own writer.")
             .query("dry_run", FLAG, "Only reports what would be deleted." + ALSO_IN_BODY)
             .responses(202, "A job deletes the backups.", Response.JSON, GC_JOB)

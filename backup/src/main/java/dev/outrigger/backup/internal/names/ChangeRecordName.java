@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * <p>No two records have the same name. So a process that was paused can neither replace nor remove a record that it does not know.
  *
  * @param writer in the form for file names
- * @param table in the form for file names, shortened if it is long
+ * @param table its {@linkplain #key key}
  * @param earlier the sequence number of the last backup that had the files before they changed; 0 if that backup was gone
  * @param end only backups with a lower sequence number can have the files as they were
  */
@@ -30,8 +30,8 @@ public record ChangeRecordName(String writer, String table, long earlier, long e
     /** What the other parts leave of the longest name of an object. */
     private static final int MAX_TABLE_CHARS = 84;
 
-    private static final Pattern PATTERN =
-            Pattern.compile("([^~]+)~changed~([^~]+)~([0-9]{12})~([0-9]{12})~(" + SeriesId.RANDOM + ")\\.json");
+    private static final Pattern PATTERN = Pattern.compile(
+            "([^~]+)~changed~((?:[\\w.-]|%[0-9A-F]{2})+)~([0-9]{12})~([0-9]{12})~(" + SeriesId.RANDOM + ")\\.json");
 
     /** Returns a name that nobody has used. */
     public static ChangeRecordName create(
@@ -61,14 +61,12 @@ public record ChangeRecordName(String writer, String table, long earlier, long e
         return prefix(writer) + key(table) + "~";
     }
 
-    /** Returns what these names have for a table. The end of a long name is replaced by a hash of the whole. */
+    /** Returns what these names have for a table: its encoded name, or a hash of that if it is too long. */
     public static String key(TableName table) {
         String encoded = table.encoded();
-        if (encoded.length() <= MAX_TABLE_CHARS) {
-            return encoded;
-        }
-        String hash = UUID.nameUUIDFromBytes(encoded.getBytes(UTF_8)).toString();
-        return encoded.substring(0, MAX_TABLE_CHARS - hash.length()) + hash;
+        return encoded.length() <= MAX_TABLE_CHARS
+                ? encoded
+                : UUID.nameUUIDFromBytes(encoded.getBytes(UTF_8)).toString();
     }
 
     @Override

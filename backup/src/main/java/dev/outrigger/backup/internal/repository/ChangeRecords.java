@@ -76,6 +76,11 @@ public final class ChangeRecords {
         return repository.records().list(ChangeRecordName.class, ChangeRecordName.prefix(writer, table));
     }
 
+    /** Tells whether a record is among the latest that this process has written. */
+    public boolean isOwn(ChangeRecordName name) {
+        return written.get(name).isPresent();
+    }
+
     /**
      * Reads a record.
      *

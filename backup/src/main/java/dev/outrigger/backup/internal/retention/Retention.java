@@ -33,6 +33,8 @@ import java.util.stream.Collectors;
  *
  * <p>The backups of a {@linkplain HoldName hold} count by themselves too, and the newest good one of them stays.
  *
+ * <p>A backup with a {@link SoundCopy} stays.
+ *
  * <p>Order comes from sequence numbers. Dates matter only to the calendar. Stateless.
  */
 public final class Retention {
@@ -71,12 +73,18 @@ public final class Retention {
                 decisions.put(backup.id(), new Keep(withoutRule(backup.rule())));
                 continue;
             }
+            Optional<String> untilReleased = backup.soundCopy()
+                    .map(copy -> copy.reason() + ". It stays until you remove their records, which "
+                            + Repositories.withLocation(names.adminRequest("GET", "/changed-files"), location)
+                            + " lists")
+                    .or(() -> Optional.ofNullable(held.get(backup.id()))
+                            .map(reason -> reason
+                                    + ". It stays until the tables of these older backups are restored from them and backed up again, or until "
+                                    + names.adminRequest("DELETE", "/replacement")));
             decisions.put(
                     backup.id(),
-                    held.containsKey(backup.id())
-                            ? new Keep(held.get(backup.id())
-                                    + ". It stays until the tables of these older backups are restored from them and backed up again, or until "
-                                    + names.adminRequest("DELETE", "/replacement"))
+                    untilReleased.isPresent()
+                            ? new Keep(untilReleased.get())
                             : decide(own.get(), newerGood, Optional.ofNullable(periods.get(backup.id())), lastCopy));
             newerGood += backup.isDamaged() ? 0 : 1;
         }
@@ -165,6 +173,7 @@ public final class Retention {
     public static Map<BackupId, String> lastCopies(List<WriterBackup> newestFirst) {
         Map<BackupId, String> reasons = copies(newestFirst);
         reasons.putAll(held(newestFirst));
+        newestFirst.forEach(backup -> backup.soundCopy().ifPresent(copy -> reasons.put(backup.id(), copy.reason())));
         return reasons;
     }
 

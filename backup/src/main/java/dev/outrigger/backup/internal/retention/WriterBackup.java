@@ -27,6 +27,7 @@ import java.util.Set;
  * @param passed whether a verification has passed it, whatever was found later
  * @param partial whether some of the requested tables have failed
  * @param times when it was made
+ * @param soundCopy present if a change record keeps the backup
  */
 public record WriterBackup(
         BackupId id,
@@ -41,7 +42,8 @@ public record WriterBackup(
         boolean suspect,
         boolean passed,
         boolean partial,
-        BackupTimes times) {
+        BackupTimes times,
+        Optional<SoundCopy> soundCopy) {
 
     public static final Comparator<WriterBackup> NEWEST_FIRST = Comparator.comparingLong(WriterBackup::sequence)
             .thenComparing(WriterBackup::id)
@@ -64,7 +66,8 @@ public record WriterBackup(
                 suspect,
                 passed,
                 partial,
-                times);
+                times,
+                soundCopy);
     }
 
     WriterBackup withHold(Optional<Long> first, Optional<Long> latestLoss) {
@@ -81,7 +84,26 @@ public record WriterBackup(
                 suspect,
                 passed,
                 partial,
-                times);
+                times,
+                soundCopy);
+    }
+
+    WriterBackup withSoundCopy(SoundCopy copy) {
+        return new WriterBackup(
+                id,
+                sequence,
+                rule,
+                sizeBytes,
+                tables,
+                verification,
+                damagedTables,
+                hold,
+                loss,
+                suspect,
+                passed,
+                partial,
+                times,
+                Optional.of(copy));
     }
 
     /** Tells whether retention must not count on the backup. */

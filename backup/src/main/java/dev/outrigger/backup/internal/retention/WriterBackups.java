@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.ChangeRecordName;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.InterimName;
 import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
@@ -71,6 +72,8 @@ public final class WriterBackups {
     private Optional<Holds> holds = Optional.empty();
 
     private List<InterimName> interims = List.of();
+
+    private List<ChangeRecordName> changes = List.of();
 
     /** The results of verifications when the backups were read. */
     private Map<BackupId, List<VerificationName>> results = Map.of();
@@ -144,6 +147,7 @@ public final class WriterBackups {
         if (!entries.isEmpty()) {
             unused.remove(entries.get(entries.size() - 1)); // The next backup needs a greater number.
         }
+        readChanges(); // After the manifests, since a backup writes its change records before it commits.
         return known();
     }
 
@@ -173,6 +177,7 @@ public final class WriterBackups {
         results = knownResults;
         if (rule.isPresent()) {
             readHolds(rule.get().calendar().isPresent());
+            readChanges();
         }
         for (IndexEntry entry : entries) {
             backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
@@ -186,10 +191,20 @@ public final class WriterBackups {
         interims = hasCalendar ? read.readInterims() : List.of();
     }
 
-    /** Returns what {@link #read} has returned. */
+    /** Lists the change records, which {@link #known} then applies. A deletion repeats this after it has written its markers. */
+    public void readChanges() throws IOException {
+        changes = repository.changes().list(writer);
+    }
+
+    /** Returns the backups that {@link #read} has found. */
     public List<WriterBackup> known() {
-        List<WriterBackup> known =
-                backups.stream().map(dropped.orElseThrow()::removeFrom).toList();
+        Map<BackupId, SoundCopy> sound = SoundCopies.find(changes, backups);
+        List<WriterBackup> known = backups.stream()
+                .map(backup -> Optional.ofNullable(sound.get(backup.id()))
+                        .map(backup::withSoundCopy)
+                        .orElse(backup))
+                .map(dropped.orElseThrow()::removeFrom)
+                .toList();
         return holds.map(read -> read.applyTo(known, interims)).orElse(known);
     }
 
@@ -233,6 +248,11 @@ public final class WriterBackups {
         return seriesBySequence.isEmpty()
                 ? Optional.empty()
                 : Optional.of(seriesBySequence.lastEntry().getValue());
+    }
+
+    /** Returns the backups with all their tables, after they were read. */
+    List<WriterBackup> withDroppedTables() {
+        return List.copyOf(backups);
     }
 
     /** Returns the backups that have a copy of a table, dropped or not, after they were read. */
@@ -314,7 +334,8 @@ public final class WriterBackups {
                 suspect,
                 passed,
                 summary.partial(),
-                summary.times()));
+                summary.times(),
+                Optional.empty()));
     }
 
     private boolean isDamaged(SeriesId series, BackupId unverified) throws IOException {

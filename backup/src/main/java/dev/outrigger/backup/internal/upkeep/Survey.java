@@ -54,6 +54,7 @@ final class Survey {
     }
 
     List<Stoppage> run() throws IOException {
+        found.addAll(new ChangeStoppages(context, repository).find());
         Optional<KeepSettings> settings = services.policies().keepSettings(location);
         if (settings.isPresent()) {
             findInBackups();

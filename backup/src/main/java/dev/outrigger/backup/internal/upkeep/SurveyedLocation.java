@@ -40,6 +40,7 @@ final class SurveyedLocation {
     private Optional<Thread> running = Optional.empty();
     private Optional<List<Stoppage>> last = Optional.empty();
     private long surveyedChanges = -1;
+    private long surveyedRecords;
     private long dueAt;
     private boolean closed;
 
@@ -58,12 +59,16 @@ final class SurveyedLocation {
     synchronized void startIfDue() {
         long changes = services.metrics().at(location).changes();
         boolean isDue = changes != surveyedChanges || services.nanoTime().getAsLong() - dueAt >= 0;
-        if (isDue && !closed && running.isEmpty() && !isCollected()) {
+        // A new change record waits neither for a collection nor for the end of its backup, which may be that of
+        // another member.
+        long records = services.repositories().writtenChanges();
+        if (!closed && running.isEmpty() && (records != surveyedRecords || (isDue && !isCollected()))) {
             Thread thread = new Thread(this::survey, "outrigger-backup-upkeep");
             thread.setDaemon(true);
             thread.start();
             running = Optional.of(thread);
             surveyedChanges = changes;
+            surveyedRecords = records;
         }
     }
 

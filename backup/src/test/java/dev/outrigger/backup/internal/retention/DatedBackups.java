@@ -47,7 +47,8 @@ final class DatedBackups {
                 suspect,
                 false,
                 traits.contains("%"),
-                new BackupTimes(requested, Optional.of(stored)));
+                new BackupTimes(requested, Optional.of(stored)),
+                Optional.empty());
     }
 
     /** Returns the reasons of the backups that stay, by their sequence numbers. */

@@ -78,7 +78,8 @@ class RetentionTest {
                     false,
                     word.contains("+"),
                     false,
-                    new BackupTimes(Instant.EPOCH, Optional.empty())));
+                    new BackupTimes(Instant.EPOCH, Optional.empty()),
+                    Optional.empty()));
         }
         return backups;
     }

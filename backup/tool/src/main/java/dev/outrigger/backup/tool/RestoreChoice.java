@@ -2,7 +2,9 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.ChangeRecordName;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
@@ -12,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides which backup the command {@code restore} takes: the one that is named, or the newest of a writer. It never takes an older one by
@@ -65,7 +69,31 @@ final class RestoreChoice {
                 ? Optional.of(named(request.id().get()))
                 : newest(request.writerName().orElseThrow());
         backup.ifPresent(at::requireIdentity);
+        if (backup.isPresent()) {
+            noteChanges(backup.get());
+        }
         return backup;
+    }
+
+    /** Only a note, since the earlier backup lacks all later writes, and only the operator can weigh the two. */
+    private void noteChanges(Manifest backup) throws IOException {
+        Optional<BackupOrigin> origin = backup.origin();
+        if (origin.isEmpty()) {
+            return;
+        }
+        Set<String> changed = at.repository().changes().list(origin.get().writer()).stream()
+                .filter(record -> record.end() <= origin.get().sequence())
+                .map(ChangeRecordName::table)
+                .collect(Collectors.toSet());
+        List<TableName> tables = backup.completedTables().stream()
+                .map(ManifestTable::name)
+                .filter(table -> changed.contains(ChangeRecordName.key(table)))
+                .toList();
+        if (!tables.isEmpty()) {
+            output.note(
+                    "Backup " + backup.id().clientId() + " may have damaged files in " + Objections.tables(tables)
+                            + ": a node has found that immutable files had changed on its disk. An earlier backup may have them intact.");
+        }
     }
 
     /** Adds the other backups of the writer to a failure, if that says that a backup is damaged. */

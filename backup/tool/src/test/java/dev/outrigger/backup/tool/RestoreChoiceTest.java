@@ -39,6 +39,18 @@ class RestoreChoiceTest extends ChoiceTestBase {
     }
 
     @Test
+    void aBackupFromAfterAnImmutableFileChangedIsRestoredWithANote() throws Exception {
+        backup("b1");
+        backup("b2");
+        touch("node-1~changed~users~000000000001~000000000002~0123456789ab.json");
+
+        Run newest = init();
+        assertThat(newest.out()).contains("Backup b2 may have damaged files in table users");
+        assertThat(restored(newest)).isEqualTo("b2");
+        assertThat(tool("restore backups b1 --to data").out()).doesNotContain("may have damaged files");
+    }
+
+    @Test
     void aWriterIsReadLikeASettingAndFoundUnderItsEncodedName() throws Exception {
         backups.writer = "shop/eu ~1";
         backup("b1");

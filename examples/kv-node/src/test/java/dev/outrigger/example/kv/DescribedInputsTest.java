@@ -58,6 +58,7 @@ class DescribedInputsTest {
             entry("RestoreRoutes", "POST /api/v1/restore"),
             entry("CatalogRoutes", "\\w+ /api/v1/(backups.*|gc)"),
             entry("DroppedTableRoutes", "PUT /api/v1/dropped-tables/.*"),
+            entry("ChangedFileRoutes", "\\w+ /api/v1/changed-files.*"),
             entry("ShardBackupRequest", "POST /api/v1/backup/shards"));
 
     private static final Pattern READS_REQUESTS =

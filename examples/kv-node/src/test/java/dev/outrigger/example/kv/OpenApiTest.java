@@ -56,6 +56,7 @@ final class OpenApiTest {
             Map.entry(DELETION, 202),
             Map.entry(DELETION + "/restores/{restore}", 404),
             Map.entry("DELETE /api/v1/replacement", 204),
+            Map.entry("DELETE /api/v1/changed-files/{table}", 404),
             Map.entry("PUT /api/v1/dropped-tables/{table}", 409),
             Map.entry("DELETE /api/v1/dropped-tables/{table}", 404));
 
@@ -117,6 +118,8 @@ final class OpenApiTest {
                     + (method.equals("DELETE") ? "&last=true&writer=gone" : "");
         } else if (template.startsWith("/api/v1/dropped-tables")) {
             target = target.replace("{table}", "lower") + "?location=" + location();
+        } else if (template.startsWith("/api/v1/changed-files")) {
+            target = target.replace("{table}", "lower") + "?version=1&location=" + location();
         }
         Optional<String> body = method.equals("GET") ? Optional.empty() : body(template);
         HttpRequest request = HttpRequest.newBuilder(URI.create(address + target))

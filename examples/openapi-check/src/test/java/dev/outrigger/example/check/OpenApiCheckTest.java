@@ -194,6 +194,10 @@ final class OpenApiCheckTest {
         write(404, "PUT " + dropped, "/api/v1/dropped-tables/none" + query, "");
         write(400, "PUT " + dropped, "/api/v1/dropped-tables/lower", "");
         write(404, "DELETE " + dropped, "/api/v1/dropped-tables/lower" + query, "");
+        String changed = "/api/v1/changed-files";
+        get(200, changed + query, changed);
+        write(400, "DELETE " + changed + "/{table}", changed + "/lower" + query, "");
+        write(404, "DELETE " + changed + "/{table}", changed + "/lower" + query + "&version=1", "");
         get(200, "/api/v1/replacement");
         write(204, "DELETE /api/v1/replacement", "/api/v1/replacement", "");
 
