@@ -127,6 +127,7 @@ public final class BackupDeletion {
     /** Returns the check of each deletion whose marker is written. New damage stops all: it changes which backups have to stay. */
     private Function<BackupId, Check> checks(WriterBackups backups, Set<BackupId> marked) throws IOException {
         Optional<BackupId> damaged = backups.damagedSinceRead();
+        backups.readChanges();
         List<WriterBackup> known = backups.known();
         LastCopyCheck others = new LastCopyCheck(context, repository, marked);
         return id -> () -> {
