@@ -41,7 +41,8 @@ public record ChunkedBytes(List<byte[]> chunks, long length) {
         return new SequenceInputStream(Collections.enumeration(content));
     }
 
-    void writeTo(OutputStream out) throws IOException {
+    /** Writes the content, and leaves the stream open. */
+    public void writeTo(OutputStream out) throws IOException {
         for (int i = 0; i < chunks.size(); i++) {
             out.write(chunks.get(i), 0, lengthOf(i));
         }

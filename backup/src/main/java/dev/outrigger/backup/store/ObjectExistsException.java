@@ -9,4 +9,9 @@ public final class ObjectExistsException extends StoreException {
     public ObjectExistsException(ObjectName name) {
         super(Kind.WAIT, "object: " + name + " (expected: a name that is free)");
     }
+
+    @Override
+    public boolean isWorthRepeating() {
+        return false;
+    }
 }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.store;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -33,6 +34,35 @@ public interface ObjectStore extends AutoCloseable {
      * @param maxBytes the greatest length that the object can have; a store may need it to divide the object into parts
      */
     ObjectSink create(ObjectName name, long maxBytes) throws IOException;
+
+    /** Begins to write an object as {@link #create(ObjectName, long)} does. The sink repeats those of its requests that it can. */
+    default ObjectSink create(ObjectName name, long maxBytes, Repeater repeater) throws IOException {
+        return create(name, maxBytes);
+    }
+
+    /** The content of an object, which can be written any number of times. */
+    @FunctionalInterface
+    interface Content {
+
+        /** Writes all of it, and leaves the stream open. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** Returns a sink that has all its content, and only needs its commit. Such a write can be repeated as a whole. */
+    default ObjectSink createWith(ObjectName name, long maxBytes, Content content) throws IOException {
+        ObjectSink sink = create(name, maxBytes);
+        try {
+            content.writeTo(sink);
+            return sink;
+        } catch (IOException | RuntimeException | Error e) {
+            try (sink) {
+                throw e;
+            }
+        }
+    }
+
+    /** Makes sure that the objects that exist survive a crash, even if their writes have failed. */
+    default void force() throws IOException {}
 
     /**
      * Writes a piece of an incremental backup, whose name must be free. A store that sends it makes no copy.
@@ -86,6 +116,7 @@ public interface ObjectStore extends AutoCloseable {
 
     /**
      * Opens an object for reading, if it exists. The stream throws {@link EOFException} if the store gives fewer bytes than the object has.
+     * A stream that can fail is {@link Resumable}.
      */
     Optional<InputStream> read(ObjectName name) throws IOException;
 
@@ -181,7 +212,7 @@ public interface ObjectStore extends AutoCloseable {
         }
     }
 
-    /** Lists the objects with a prefix whose storage class can be an archive, in no order. Only {@link #status} tells whether it is one now. */
+    /** Lists the objects with a prefix whose storage class can be an archive, ascending by name. Only {@link #status} tells whether it is one now. */
     default void forEachArchivable(String prefix, Visitor visitor) throws IOException {}
 
     /**

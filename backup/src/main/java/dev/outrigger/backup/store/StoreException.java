@@ -88,6 +88,11 @@ public class StoreException extends IOException {
         return kind != Kind.WAIT;
     }
 
+    /** Returns whether the same request may succeed later. Otherwise the job needs another attempt, if that helps at all. */
+    public boolean isWorthRepeating() {
+        return kind == Kind.WAIT;
+    }
+
     /** Returns whether the object of the request may be the cause, so that the store fails for no other. False if the object is archived. */
     public boolean mayConcernOneObject() {
         return kind == Kind.REFUSED || getCause() instanceof EOFException;

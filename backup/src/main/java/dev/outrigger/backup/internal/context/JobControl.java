@@ -30,6 +30,21 @@ public interface JobControl {
     /** Adds one to the count of completed shards. */
     default void shardDone() {}
 
+    /**
+     * Announces that the job waits for its store, until {@link #resumed} is called. Does not throw.
+     *
+     * @param reason a sentence that clients may read
+     */
+    default void waiting(String reason) {}
+
+    /** Announces that the job does not wait for its store any more. Does not throw. */
+    default void resumed() {}
+
+    /** Returns what repeats the requests of the job during an outage. */
+    default Retries retries() {
+        return Retries.NONE;
+    }
+
     /** Writes a line to the job's log. */
     default void log(String line) {}
 

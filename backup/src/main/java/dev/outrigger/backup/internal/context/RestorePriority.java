@@ -48,6 +48,15 @@ public final class RestorePriority {
         }
     }
 
+    /** Lets the requests of a rehearsal wait for their store only while no restore needs the node, until the result is closed. */
+    public Retries.Condition giveWay(JobControl rehearsal) {
+        return rehearsal.retries().onlyWhile(Duration.ZERO, this::isFree);
+    }
+
+    private synchronized boolean isFree() {
+        return restores == 0;
+    }
+
     /** Waits until stopped rehearsals have removed their files, or have taken too long for that. */
     synchronized void awaitRehearsals() throws InterruptedException {
         long end = System.nanoTime() + MAX_WAIT_NANOS;

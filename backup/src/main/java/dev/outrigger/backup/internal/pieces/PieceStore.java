@@ -14,6 +14,7 @@ import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCaveat;
@@ -156,6 +157,11 @@ public final class PieceStore {
     /** Opens the list of a shard, and reads it only once. Its lines may be wrong until its end has been read. */
     public PieceList listUnchecked(ManifestShard shard) {
         return PieceList.openUnchecked(lists, shard);
+    }
+
+    /** Writes the list of a shard up to its commit. After an outage, the content is written again. */
+    public ObjectSink createList(ObjectName name, long maxBytes, ObjectStore.Content content) throws IOException {
+        return lists.createWith(name, maxBytes, content);
     }
 
     /** Looks for damage of one piece. */

@@ -4,6 +4,7 @@ import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.Repeater;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
@@ -11,20 +12,22 @@ import dev.outrigger.backup.store.file.DiskErrors.Access;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Writes an object into a directory. */
+/** Writes an object into a directory. Can repeat only the link: after a failed write, the system may have dropped earlier ones too. */
 final class DirectorySink extends ObjectSink {
 
     private final ObjectName name;
     private final FileLocation location;
     private final Path target;
     private final TemporaryFile file;
+    private final Repeater repeater;
 
-    DirectorySink(ObjectName name, FileLocation location, Path target, TemporaryFile file) {
+    DirectorySink(ObjectName name, FileLocation location, Path target, TemporaryFile file, Repeater repeater) {
         super(name);
         this.name = name;
         this.location = location;
         this.target = target;
         this.file = file;
+        this.repeater = repeater;
     }
 
     @Override
@@ -40,6 +43,14 @@ final class DirectorySink extends ObjectSink {
     protected StoredObject complete() throws IOException {
         try {
             file.force();
+        } catch (IOException e) {
+            throw DiskErrors.translate(e, Access.WRITE, location);
+        }
+        return repeater.send("link", again -> link());
+    }
+
+    private StoredObject link() throws IOException {
+        try {
             if (!file.linkTo(target)) {
                 throw new ObjectExistsException(name);
             }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store.file;
 
 import dev.outrigger.backup.store.AllowedLocations;
+import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.ExactInputStream;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.ListRequest;
@@ -10,6 +11,7 @@ import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.Repeater;
 import dev.outrigger.backup.store.SmallContent;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreProbe;
@@ -74,11 +76,24 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public ObjectSink create(ObjectName name, long maxBytes) throws IOException {
+        return create(name, maxBytes, Repeater.NONE);
+    }
+
+    @Override
+    public ObjectSink create(ObjectName name, long maxBytes, Repeater repeater) throws IOException {
         return call(Access.WRITE, () -> {
             Path directory = createDirectory();
             Path target = directory.resolve(name.value());
             requireAbsent(name, target);
-            return new DirectorySink(name, location, target, TemporaryFile.create(directory, name));
+            return new DirectorySink(name, location, target, TemporaryFile.create(directory, name), repeater);
+        });
+    }
+
+    @Override
+    public void force() throws IOException {
+        call(Access.WRITE, () -> {
+            DurableFile.forceDirectory(directory());
+            return true;
         });
     }
 
@@ -129,16 +144,38 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     private Optional<InputStream> open(ObjectName name, Path file) throws IOException {
-        if (FileVersion.of(file).isEmpty()) {
+        Optional<FileVersion> version = FileVersion.of(file);
+        if (version.isEmpty()) {
             return Optional.empty();
         }
         try {
-            FileChannel channel = FileChannel.open(file, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
-            StoredObject object = new StoredObject(name, channel.size(), "");
-            return Optional.of(new ExactInputStream(
-                    new DirectoryInputStream(Channels.newInputStream(channel), file, location), object));
+            return Optional.of(
+                    new ResumableFile(openAt(name, file, 0), position -> reopen(name, version.get(), position)));
         } catch (NoSuchFileException e) {
             return Optional.empty();
+        }
+    }
+
+    private InputStream reopen(ObjectName name, FileVersion version, long position) throws IOException {
+        return call(Access.READ, () -> {
+            Path file = currentDirectory().resolve(name.value());
+            if (!FileVersion.of(file).equals(Optional.of(version))) {
+                throw new ChangedObjectException(name);
+            }
+            return openAt(name, file, position);
+        });
+    }
+
+    private InputStream openAt(ObjectName name, Path file, long position) throws IOException {
+        FileChannel channel = FileChannel.open(file, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
+        try {
+            StoredObject object = new StoredObject(name, channel.size(), "");
+            InputStream in = Channels.newInputStream(channel.position(position));
+            return new ExactInputStream(new DirectoryInputStream(in, file, location), object, position, () -> {});
+        } catch (IOException e) {
+            try (channel) {
+                throw e;
+            }
         }
     }
 

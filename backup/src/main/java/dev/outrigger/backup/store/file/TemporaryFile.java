@@ -36,6 +36,8 @@ final class TemporaryFile implements Closeable {
     private final SyncingOutputStream file;
     private final Runnable afterLink;
 
+    private boolean isLinked;
+
     private TemporaryFile(Path directory, Path path, SyncingOutputStream file, Runnable afterLink) {
         this.directory = directory;
         this.path = path;
@@ -83,6 +85,16 @@ final class TemporaryFile implements Closeable {
      * @throws ConditionalPutUnsupportedException if the file system has no hard links; a rename would replace an existing file
      */
     boolean linkTo(Path target) throws IOException {
+        isLinked = isLinked || link(target); // A call can follow one that has failed after the link.
+        if (isLinked) {
+            afterLink.run();
+            Files.deleteIfExists(path); // A garbage collection that finds the object may be faster.
+            DurableFile.forceDirectory(directory);
+        }
+        return isLinked;
+    }
+
+    private boolean link(Path target) throws IOException {
         try {
             Files.createLink(target, path);
         } catch (FileAlreadyExistsException e) {
@@ -99,9 +111,6 @@ final class TemporaryFile implements Closeable {
         } catch (FileSystemException e) {
             throw hasNoHardLinks(e) ? withoutHardLinks() : e;
         }
-        afterLink.run();
-        Files.deleteIfExists(path); // A garbage collection that finds the object may be faster.
-        DurableFile.forceDirectory(directory);
         return true;
     }
 

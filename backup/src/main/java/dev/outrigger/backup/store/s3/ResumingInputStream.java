@@ -1,6 +1,8 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.store.ChangedObjectException;
+import dev.outrigger.backup.store.Resumable;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -11,7 +13,7 @@ import java.io.InterruptedIOException;
  * Reads an object of known length. If its source fails, it continues with another one at the same position. Gives up after several failures
  * in a row without a new byte between them.
  */
-final class ResumingInputStream extends BlockInputStream {
+final class ResumingInputStream extends BlockInputStream implements Resumable {
 
     private final StoredObject object;
     private final Source source;
@@ -63,6 +65,13 @@ final class ResumingInputStream extends BlockInputStream {
                 resumeAfter(e);
             }
         }
+    }
+
+    @Override
+    public void resume() throws IOException {
+        in.close();
+        in = source.open(position);
+        failures = 0;
     }
 
     /** Opens the rest of the object, or throws the last failure. */

@@ -73,7 +73,10 @@ final class S3ConditionalWrites {
 
     /** Writes an object, and replaces an existing one. */
     StoredObject replace(ObjectName name, PartBuffer content) throws IOException {
-        Write write = Write.of(name, content.length());
+        return replace(Write.of(name, content.length()), content);
+    }
+
+    StoredObject replace(Write write, PartBuffer content) throws IOException {
         try {
             return written(write, put(write, content, Optional.empty()));
         } catch (SdkException e) {
@@ -87,7 +90,10 @@ final class S3ConditionalWrites {
      * @throws ConditionalPutUnsupportedException if the store does not support this
      */
     StoredObject putIfAbsent(ObjectName name, PartBuffer content) throws IOException {
-        Write write = Write.of(name, content.length());
+        return putIfAbsent(Write.of(name, content.length()), content);
+    }
+
+    StoredObject putIfAbsent(Write write, PartBuffer content) throws IOException {
         return commit(write, S3Operation.PUT_OBJECT, condition -> put(write, content, condition));
     }
 
@@ -130,6 +136,15 @@ final class S3ConditionalWrites {
                 conflicts++;
             }
         }
+    }
+
+    /** Returns the object of a write that has failed, if it has taken effect all the same. */
+    Optional<StoredObject> find(Write write) throws IOException {
+        Optional<HeadObjectResponse> own = bucket.head(write.name()).filter(write::matches);
+        return own.isEmpty()
+                ? Optional.empty()
+                : Optional.of(bucket.toStoredObject(
+                        write.name(), write.bytes(), own.get().eTag()));
     }
 
     /** Returns an object that was written. Some stores send no ETag or an empty one, so it is read from the object's metadata then. */

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.ExactInputStream;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;

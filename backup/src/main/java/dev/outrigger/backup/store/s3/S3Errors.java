@@ -140,6 +140,10 @@ final class S3Errors {
         if (status(e) == INSUFFICIENT_STORAGE || STORAGE_FULL.contains(code(e))) {
             return new StoreFullException(S3Reasons.answer(e, operation), location, e);
         }
+        if (code(e).equals("NoSuchUpload")
+                || (operation == S3Operation.COMPLETE_UPLOAD && isConflict(e) && kind(e) == Kind.WAIT)) {
+            return new LostUploadException(S3Reasons.of(e, operation), location, e);
+        }
         return isFault(e)
                 ? new StoreFaultException(S3Reasons.of(e, operation), location, e)
                 : new StoreException(kind(e), S3Reasons.of(e, operation), location, e);

@@ -3,6 +3,7 @@ package dev.outrigger.backup.store.s3;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.Repeater;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -23,6 +24,7 @@ final class S3Sink extends ObjectSink {
     private final ObjectName name;
     private final String token = S3ConditionalWrites.newToken();
     private final PartBuffer buffer;
+    private final Repeater repeater;
 
     private Optional<S3Upload> upload = Optional.empty();
     private long bytes;
@@ -30,7 +32,7 @@ final class S3Sink extends ObjectSink {
     /**
      * @param buffer closed with this sink
      */
-    S3Sink(S3Store store, S3Bucket bucket, ObjectName name, PartBuffer buffer) {
+    S3Sink(S3Store store, S3Bucket bucket, ObjectName name, PartBuffer buffer, Repeater repeater) {
         super(name);
         this.store = store;
         this.bucket = bucket;
@@ -38,6 +40,7 @@ final class S3Sink extends ObjectSink {
                 new S3ConditionalWrites(bucket, bucket.connection().settings().storageClass());
         this.name = name;
         this.buffer = buffer;
+        this.repeater = repeater;
     }
 
     @Override
@@ -52,33 +55,47 @@ final class S3Sink extends ObjectSink {
 
     private void sendPart() throws IOException {
         if (upload.isEmpty()) {
-            upload = Optional.of(S3Upload.begin(bucket, name, token));
+            upload = Optional.of(repeater.send("begin upload", again -> S3Upload.begin(bucket, name, token, again)));
         }
-        upload.get().add(buffer);
+        S3Upload parts = upload.get();
+        repeater.send("write part", again -> {
+            parts.add(buffer);
+            return true;
+        });
         buffer.clear();
     }
 
     @Override
     protected StoredObject complete() throws IOException {
-        return upload.isPresent() ? complete(upload.get()) : store.putIfAbsent(name, buffer, writes);
+        if (upload.isPresent() && buffer.length() > 0) {
+            sendPart();
+        }
+        S3ConditionalWrites.Write write = new S3ConditionalWrites.Write(name, token, bytes);
+        StoredObject object = repeater.send(upload.isPresent() ? "complete upload" : "write archive", again -> {
+            Optional<StoredObject> own = again ? writes.find(write) : Optional.empty();
+            return own.isPresent() ? own.get() : commit(write);
+        });
+        upload.ifPresent(this::abortDuplicates);
+        return object;
     }
 
-    private StoredObject complete(S3Upload parts) throws IOException {
-        if (buffer.length() > 0) {
-            sendPart();
+    private StoredObject commit(S3ConditionalWrites.Write write) throws IOException {
+        if (upload.isEmpty()) {
+            return store.putIfAbsent(write, buffer, writes);
         }
         // Some stores ignore the condition when an upload is completed, and replace an existing object.
         if (store.stat(name).isPresent()) {
             throw new ObjectExistsException(name);
         }
-        StoredObject object = writes.commit(
-                new S3ConditionalWrites.Write(name, token, bytes), S3Operation.COMPLETE_UPLOAD, parts::complete);
+        return writes.commit(write, S3Operation.COMPLETE_UPLOAD, upload.get()::complete);
+    }
+
+    private void abortDuplicates(S3Upload parts) {
         try {
             parts.abortDuplicates();
         } catch (IOException e) { // The object is complete. Garbage collection finds the rest by its name.
             LOG.warn("An open upload of {} may be left at {}", name, bucket.location(), e);
         }
-        return object;
     }
 
     @Override

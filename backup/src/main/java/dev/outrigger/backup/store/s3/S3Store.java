@@ -12,6 +12,7 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStore.Protection;
+import dev.outrigger.backup.store.Repeater;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.SmallContent;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -60,7 +61,12 @@ public final class S3Store implements ObjectStore {
     /** Sends no request. The commit checks whether the name is free. */
     @Override
     public ObjectSink create(ObjectName name, long maxBytes) throws IOException {
-        return new S3Sink(this, bucket, name, bucket.connection().buffers().allocate(maxBytes));
+        return create(name, maxBytes, Repeater.NONE);
+    }
+
+    @Override
+    public ObjectSink create(ObjectName name, long maxBytes, Repeater repeater) throws IOException {
+        return new S3Sink(this, bucket, name, bucket.connection().buffers().allocate(maxBytes), repeater);
     }
 
     @Override
@@ -76,18 +82,25 @@ public final class S3Store implements ObjectStore {
         return lengths.note(bucket.location(), putIfAbsent(name, PartBuffer.of(content), writes));
     }
 
+    private StoredObject putIfAbsent(ObjectName name, PartBuffer content, S3ConditionalWrites chosen)
+            throws IOException {
+        return putIfAbsent(S3ConditionalWrites.Write.of(name, content.length()), content, chosen);
+    }
+
     /** Checks for an existing object before the write, if the host accepts stores without conditional writes. */
-    StoredObject putIfAbsent(ObjectName name, PartBuffer content, S3ConditionalWrites chosen) throws IOException {
+    StoredObject putIfAbsent(S3ConditionalWrites.Write write, PartBuffer content, S3ConditionalWrites chosen)
+            throws IOException {
+        ObjectName name = write.name();
         if (!bucket.connection().settings().unconditionalAllowed()) {
-            return chosen.putIfAbsent(name, content);
+            return chosen.putIfAbsent(write, content);
         }
         if (stat(name).isPresent()) {
             throw new ObjectExistsException(name);
         }
         try {
-            return chosen.putIfAbsent(name, content);
+            return chosen.putIfAbsent(write, content);
         } catch (ConditionalPutUnsupportedException e) {
-            return chosen.replace(name, content);
+            return chosen.replace(write, content);
         }
     }
 

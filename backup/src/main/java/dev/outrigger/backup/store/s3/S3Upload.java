@@ -28,8 +28,12 @@ final class S3Upload {
         this.mayHaveDuplicate = mayHaveDuplicate;
     }
 
-    /** Begins an upload whose object gets a token in its metadata. */
-    static S3Upload begin(S3Bucket bucket, ObjectName name, String token) throws IOException {
+    /**
+     * Begins an upload whose object gets a token in its metadata.
+     *
+     * @param again whether an earlier call has failed, which may have begun an upload too
+     */
+    static S3Upload begin(S3Bucket bucket, ObjectName name, String token, boolean again) throws IOException {
         AtomicInteger attempts = new AtomicInteger();
         String id = bucket.call(
                 S3Operation.CREATE_UPLOAD,
@@ -44,9 +48,10 @@ final class S3Upload {
                                 .overrideConfiguration(
                                         override -> override.putExecutionAttribute(AttemptCount.ATTEMPTS, attempts)))
                         .uploadId());
-        return new S3Upload(bucket, name, id, attempts.get() > 1);
+        return new S3Upload(bucket, name, id, again || attempts.get() > 1);
     }
 
+    /** Sends the next part. After a failure, the next call sends the part with the same number. */
     void add(PartBuffer content) throws IOException {
         int number = parts.size() + 1;
         if (number > PartBuffers.MAX_PARTS) {

@@ -3,6 +3,7 @@ package dev.outrigger.backup.store.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStoreContract;
 import dev.outrigger.backup.store.StoreException;

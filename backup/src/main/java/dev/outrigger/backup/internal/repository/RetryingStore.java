@@ -1,0 +1,238 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.store.ChunkedBytes;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectExistsException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStatus;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.Repeater;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoreCaveat;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The store as one attempt at a job sees it: a request that meets an outage is repeated in place, as long as the {@link Retries} allow. Its
+ * users need no code for that, since to them it is only a slow store. Safe for use by many threads.
+ */
+final class RetryingStore implements ObjectStore {
+
+    private final ObjectStore store;
+    private final RepeatedRequests requests;
+
+    private RetryingStore(ObjectStore store, RepeatedRequests requests) {
+        this.store = store;
+        this.requests = requests;
+    }
+
+    /** @param store closed with the result. If it has retries, these take their place */
+    static ObjectStore of(Location location, ObjectStore store, Retries retries) {
+        ObjectStore plain = store instanceof RetryingStore retrying ? retrying.store : store;
+        return retries.isEnabled() ? new RetryingStore(plain, new RepeatedRequests(location, plain, retries)) : plain;
+    }
+
+    @Override
+    public ObjectSink create(ObjectName name, long maxBytes) throws IOException {
+        return requests.send("create", again -> store.create(name, maxBytes, requests));
+    }
+
+    @Override
+    public ObjectSink createWith(ObjectName name, long maxBytes, Content content) throws IOException {
+        Repeater.Request<ObjectSink> begin = again -> store.createWith(name, maxBytes, content);
+        return new RepeatedSink(
+                name,
+                requests.send("create", begin),
+                first -> putOnce("write list", name, content, again -> {
+                    if (!again) {
+                        return first.commit();
+                    }
+                    RepeatedSink.abandon(first);
+                    try (ObjectSink sink = begin.send(true)) {
+                        return sink.commit();
+                    }
+                }));
+    }
+
+    /** A poor link or a proxy may let only small pieces pass, so the order of magnitude belongs to the kind of the request. */
+    @Override
+    public StoredObject putPiece(ObjectName name, ChunkedBytes content) throws IOException {
+        String kind = "write piece of " + Long.highestOneBit(content.length());
+        return putOnce(kind, name, content::writeTo, again -> store.putPiece(name, content));
+    }
+
+    @Override
+    public StoredObject putIfAbsent(ObjectName name, byte[] content) throws IOException {
+        return putOnce("write", name, out -> out.write(content), again -> store.putIfAbsent(name, content));
+    }
+
+    /** A write whose reply was lost may have taken the name itself. */
+    private StoredObject putOnce(String kind, ObjectName name, Content content, Repeater.Request<StoredObject> put)
+            throws IOException {
+        return requests.send(kind, again -> {
+            try {
+                return put.send(again);
+            } catch (ObjectExistsException e) {
+                if (!again) {
+                    throw e;
+                }
+                return LostReply.find(store, name, content).orElseThrow(() -> e);
+            }
+        });
+    }
+
+    @Override
+    public StoredObject replace(ObjectName name, byte[] content) throws IOException {
+        return requests.send("replace", again -> store.replace(name, content));
+    }
+
+    @Override
+    public Optional<StoredObject> stat(ObjectName name) throws IOException {
+        return requests.find("stat " + name, again -> store.stat(name));
+    }
+
+    @Override
+    public Optional<ObjectStatus> status(ObjectName name) throws IOException {
+        return requests.find("stat " + name, again -> store.status(name));
+    }
+
+    @Override
+    public Optional<Protection> protection(ObjectName name) throws IOException {
+        return requests.find("stat " + name, again -> store.protection(name));
+    }
+
+    @Override
+    public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
+        return requests.find("stat " + name, again -> store.modifiedAt(name));
+    }
+
+    @Override
+    public Optional<InputStream> read(ObjectName name) throws IOException {
+        return open(name, again -> store.read(name));
+    }
+
+    @Override
+    public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
+        return open(name, again -> store.readExpecting(name, bytes));
+    }
+
+    private Optional<InputStream> open(ObjectName name, Repeater.Request<Optional<InputStream>> request)
+            throws IOException {
+        return requests.find("open " + name, request).map(in -> RetryingInputStream.of(in, name, requests));
+    }
+
+    @Override
+    public Optional<byte[]> read(ObjectName name, int maxBytes) throws IOException {
+        Optional<byte[]> content = requests.find("read " + name, again -> store.read(name, maxBytes));
+        if (content.isPresent()) {
+            requests.returned(name);
+        }
+        return content;
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        return requests.ask("list " + prefix, again -> {
+            if (again) {
+                requests.requireWitness();
+            }
+            return store.list(prefix, after, limit);
+        });
+    }
+
+    @Override
+    public void forEach(Visitor visitor) throws IOException {
+        RepeatedListing.run(requests, "", store::forEach, visitor);
+    }
+
+    @Override
+    public void forEach(String prefix, Visitor visitor) throws IOException {
+        RepeatedListing.run(requests, prefix, each -> store.forEach(prefix, each), visitor);
+    }
+
+    @Override
+    public void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
+        RepeatedListing.run(
+                requests, prefixes.stream().findFirst().orElse(""), each -> store.forEach(prefixes, each), visitor);
+    }
+
+    @Override
+    public void forEachArchivable(String prefix, Visitor visitor) throws IOException {
+        RepeatedListing.run(requests, prefix, each -> store.forEachArchivable(prefix, each), visitor);
+    }
+
+    @Override
+    public void forEachReadable(String prefix, Visitor visitor) throws IOException {
+        RepeatedListing.run(requests, prefix, each -> store.forEachReadable(prefix, each), visitor);
+    }
+
+    @Override
+    public List<Location> children(int limit) throws IOException {
+        return requests.ask("list children", again -> store.children(limit));
+    }
+
+    @Override
+    public ObjectStore pieces() throws IOException {
+        return new RetryingStore(store.pieces(), requests);
+    }
+
+    @Override
+    public ReadAhead readAhead() {
+        return store.readAhead();
+    }
+
+    @Override
+    public SendLimits sendLimits() {
+        return store.sendLimits();
+    }
+
+    @Override
+    public void delete(ObjectName name) throws IOException {
+        requests.ask("delete " + name, again -> {
+            store.delete(name);
+            return true;
+        });
+    }
+
+    @Override
+    public Set<ObjectName> unfinished() throws IOException {
+        return requests.ask("list unfinished", again -> store.unfinished());
+    }
+
+    @Override
+    public int removeUnfinished(String prefix, boolean dryRun) throws IOException {
+        return requests.ask("remove unfinished", again -> store.removeUnfinished(prefix, dryRun));
+    }
+
+    @Override
+    public void removeUnfinished(Collection<ObjectName> names) throws IOException {
+        requests.ask("remove unfinished", again -> {
+            store.removeUnfinished(names);
+            return true;
+        });
+    }
+
+    /** Is not repeated, since routes and health checks wait for a running probe. */
+    @Override
+    public StoreCapabilities probe(String owner) throws IOException {
+        return store.probe(owner);
+    }
+
+    @Override
+    public List<StoreCaveat> caveats() {
+        return store.caveats();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,30 @@
+package dev.outrigger.backup.store;
+
+import java.io.IOException;
+
+/** Lets a sink repeat its requests during an outage. Only the sink can do that, since its writer no longer has the data. */
+public interface Repeater {
+
+    /** Sends each request once. */
+    Repeater NONE = new Repeater() {
+        @Override
+        public <T> T send(String kind, Request<T> request) throws IOException {
+            return request.send(false);
+        }
+    };
+
+    /** A request that can be repeated. */
+    @FunctionalInterface
+    interface Request<T> {
+
+        /** @param again whether it has failed before. It may have taken effect all the same */
+        T send(boolean again) throws IOException;
+    }
+
+    /**
+     * Sends a request until it succeeds, or its failure is final.
+     *
+     * @param kind is the same for requests that an outage affects alike
+     */
+    <T> T send(String kind, Request<T> request) throws IOException;
+}

@@ -1,0 +1,137 @@
+package dev.outrigger.backup.internal.repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Outages;
+import dev.outrigger.backup.internal.context.Ticker;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.store.AllowedLocations;
+import dev.outrigger.backup.store.ChangedObjectException;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.Resumable;
+import dev.outrigger.backup.store.file.DirectoryStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Transfers at a directory whose disk goes away and comes back. */
+class UnmountedDiskTest {
+
+    private static final ObjectName MANIFEST = new BackupNames(new BackupId("b1")).manifest();
+    private static final ObjectName FILE = new ObjectName("file");
+    private static final byte[] CONTENT = {1, 2, 3, 4, 5};
+
+    @TempDir
+    Path directory;
+
+    /** What happens to the disk while a request waits, by the second. */
+    private final NavigableMap<Long, Event> events = new TreeMap<>();
+
+    private long nanos;
+    private Path root;
+    private ObjectStore plain;
+    private ObjectStore store;
+
+    @FunctionalInterface
+    private interface Event {
+
+        void happen() throws IOException;
+    }
+
+    @BeforeEach
+    void open() throws IOException {
+        root = Files.createDirectory(directory.resolve("backups"));
+        FileLocation location = (FileLocation) Location.parse(root.toUri().toString());
+        plain = DirectoryStore.open(location, AllowedLocations.of(List.of(location)));
+        plain.putIfAbsent(MANIFEST, CONTENT);
+        Ticker ticker = new Ticker() {
+            @Override
+            public long nanoTime() {
+                return nanos;
+            }
+
+            @Override
+            public void sleep(long more) {
+                nanos += more;
+                try {
+                    while (!events.isEmpty() && events.firstKey() <= Duration.ofNanos(nanos).toSeconds()) {
+                        events.pollFirstEntry().getValue().happen();
+                    }
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        };
+        store = RetryingStore.of(location, plain, new Outages(ticker, Outages.MAX_DURATION).retries(JobControl.NONE));
+        store.read(MANIFEST, 100);
+    }
+
+    private void unmountFor(long seconds) throws IOException {
+        Path away = Files.move(root, directory.resolve("away"));
+        events.put(seconds, () -> {
+            Files.deleteIfExists(root);
+            Files.move(away, root);
+        });
+    }
+
+    @Test
+    void anArchiveThatIsWrittenWaitsForItsLink() throws IOException {
+        try (ObjectSink sink = store.create(FILE, 100)) {
+            sink.write(CONTENT);
+            unmountFor(8);
+            sink.commit();
+        }
+
+        assertThat(plain.read(FILE, 100).orElseThrow()).isEqualTo(CONTENT);
+        assertThat(plain.unfinished()).isEmpty();
+    }
+
+    @Test
+    void anEmptyMountPointMakesNoFileMissing() throws IOException {
+        plain.putIfAbsent(FILE, CONTENT);
+        unmountFor(100);
+        events.put(5L, () -> Files.createDirectory(root));
+
+        assertThat(store.status(FILE)).isPresent();
+    }
+
+    @Test
+    void anEmptyMountPointMakesNoListingEmpty() throws IOException {
+        unmountFor(100);
+        events.put(5L, () -> Files.createDirectory(root));
+        List<ObjectName> names = new ArrayList<>();
+        store.forEach(object -> names.add(object.name()));
+
+        assertThat(names).containsExactly(MANIFEST);
+    }
+
+    @Test
+    void aFileIsOpenedAgainAtTheSameByteUnlessItWasReplaced() throws IOException {
+        plain.putIfAbsent(FILE, CONTENT);
+        try (InputStream in = plain.read(FILE).orElseThrow()) {
+            assertThat(in.readNBytes(2)).containsExactly(1, 2);
+            ((Resumable) in).resume();
+            assertThat(in.readNBytes(2)).containsExactly(3, 4);
+
+            plain.replace(FILE, CONTENT);
+            assertThatThrownBy(((Resumable) in)::resume).isInstanceOf(ChangedObjectException.class);
+        }
+    }
+}
