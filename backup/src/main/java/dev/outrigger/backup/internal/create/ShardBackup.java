@@ -173,8 +173,7 @@ public final class ShardBackup {
                 new ResultWriter(context, repository, control).recordInSeries(bases.series(), damage.get());
             }
             boolean isListed = false;
-            try (ObjectSink sink = repository.createArchive(target.name(), summary.bytes())) {
-                run.writeList(sink);
+            try (ObjectSink sink = repository.pieces().createList(target.name(), summary.bytes(), run::writeList)) {
                 commit(sink, target, summary, Optional.of(run.pieces()));
                 isListed = true;
             } catch (StoreFullException e) {

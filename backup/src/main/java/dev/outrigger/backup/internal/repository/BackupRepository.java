@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.repository;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.BackupFile;
@@ -97,6 +98,12 @@ public final class BackupRepository implements AutoCloseable {
     /** Returns a view of this repository in which writes and removals have no effect. */
     public BackupRepository dryRun() {
         return new BackupRepository(location, new DryRunStore(store), signer, encryption);
+    }
+
+    /** Returns a view of this repository whose requests are repeated during an outage. Only for jobs: a route or a check must not wait. */
+    public BackupRepository retrying(Retries retries) {
+        return new BackupRepository(
+                location, RetryingStore.of(location, store, retries), signer, encryption, unwrittenMarks);
     }
 
     public boolean isDryRun() {
