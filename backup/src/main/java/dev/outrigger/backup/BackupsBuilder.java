@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.cluster.ClusterMember;
 import dev.outrigger.backup.internal.cluster.Membership;
 import dev.outrigger.backup.internal.cluster.PeerClient;
 import dev.outrigger.backup.internal.cluster.PeerHttpClient;
+import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.encryption.HostIdentities;
 import dev.outrigger.backup.internal.encryption.KeyFile;
 import dev.outrigger.backup.internal.encryption.TypedRecipients;
@@ -104,6 +105,7 @@ public final class BackupsBuilder {
     boolean waitForRestore;
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
+    Duration retryFor = Outages.MAX_DURATION;
 
     BackupsBuilder(String nodeId, Product product, BackupSource source, RestoreTarget target, Path state) {
         if (!NODE_ID.matcher(nodeId).matches()) {
@@ -574,6 +576,8 @@ public final class BackupsBuilder {
     /**
      * Sets how long a job waits in total for a location or a member that does not answer, or for a private key.
      * Meanwhile the job holds no thread, and tries again at least every five minutes. After this time it fails.
+     * Before it waits in this way, a job repeats a failed request in place for ten minutes, or for this time if that is
+     * shorter.
      *
      * <p>Default: one day.
      *
@@ -626,6 +630,12 @@ public final class BackupsBuilder {
     BackupsBuilder peerClient(PeerClient newPeerClient, Duration newPollInterval) {
         peerClient = Optional.of(newPeerClient);
         pollInterval = newPollInterval;
+        return this;
+    }
+
+    /** Replaces how long a job repeats a failed request in place, for tests. */
+    BackupsBuilder retryFor(Duration newRetryFor) {
+        retryFor = newRetryFor;
         return this;
     }
 

@@ -1,6 +1,7 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
@@ -21,7 +22,9 @@ import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.naming.LibraryNames;
 import java.security.SecureRandom;
+import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -77,6 +80,7 @@ final class JobContexts {
                 new RestoreGate(),
                 replacement,
                 jobStores.toolRestores(),
+                new Outages(backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait()))),
                 settings.nanoTime);
     }
 

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 
@@ -104,6 +105,9 @@ final class TestCluster implements AutoCloseable {
         List<Route> hostRoutes = List.of();
         volatile boolean reachable;
 
+        /** How often other members have requested shards from this one, or renewed such a request. */
+        final AtomicInteger shardRequests = new AtomicInteger();
+
         private Node(String name) {
             this.name = name;
             this.tables = new TestTables(directory.resolve(name));
@@ -122,6 +126,7 @@ final class TestCluster implements AutoCloseable {
                     .root("s3://bucket")
                     .clock(clock)
                     .nanoTime(clock)
+                    .retryFor(Duration.ZERO) // as in TestNode
                     .peerClient(TestCluster.this::deliver, Duration.ofMillis(20))
                     .opener(location -> {
                         roots.check(location);
@@ -259,6 +264,9 @@ final class TestCluster implements AutoCloseable {
         Method method = body.length == 0 ? Method.GET : Method.POST;
         CompleteResponse response =
                 (CompleteResponse) peer.sidecar.send(TestRequest.of(method, path, new String(body, UTF_8)));
+        if (path.endsWith("/backup/shards")) {
+            peer.shardRequests.incrementAndGet();
+        }
         return new PeerClient.Response(response.status(), response.body());
     }
 

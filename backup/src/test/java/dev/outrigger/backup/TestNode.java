@@ -26,7 +26,8 @@ import org.awaitility.Awaitility;
 /**
  * A node with two tables, backups in memory, and a manual clock. It can be closed and opened again with the same data.
  *
- * <p>Tasks run on the threads of the queue. Retries and scheduled jobs wait for {@link #advance}.
+ * <p>Tasks run on the threads of the queue. Retries and scheduled jobs wait for {@link #advance}. An outage ends an attempt at once, as if it
+ * had lasted too long, unless the settings have {@link BackupsBuilder#retryFor}.
  */
 final class TestNode implements AutoCloseable {
 
@@ -82,6 +83,7 @@ final class TestNode implements AutoCloseable {
                 .plans(plans)
                 .clock(clock)
                 .nanoTime(clock)
+                .retryFor(Duration.ZERO)
                 .opener(location -> {
                     roots.check(location);
                     return store(location.toString());

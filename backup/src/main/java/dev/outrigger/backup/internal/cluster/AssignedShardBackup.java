@@ -17,6 +17,7 @@ import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -44,6 +45,11 @@ public final class AssignedShardBackup {
 
     /** What is at the location, by the ids of the shards. Several threads add to it. */
     private final Map<Integer, WrittenShard> written = new ConcurrentHashMap<>();
+
+    private volatile Optional<TableSnapshot> open = Optional.empty();
+
+    /** The length of the shards in the snapshot that were requested, once they are listed. */
+    private volatile long listedBytes;
 
     /** @param earlier shards that need not be written */
     public AssignedShardBackup(
@@ -79,9 +85,11 @@ public final class AssignedShardBackup {
         if (snapshot.isEmpty()) {
             return new ShardBackupResult(TableDescription.NONE, List.of(), request.shards());
         }
+        open = snapshot;
         try {
             return write(snapshot.get(), now);
         } finally {
+            open = Optional.empty();
             BackupSnapshots.close(snapshot.get());
         }
     }
@@ -96,6 +104,12 @@ public final class AssignedShardBackup {
         led.forEach(shard -> notLed.remove(shard.description().id()));
         archive(led, takenAt);
         return new ShardBackupResult(snapshot.description(), written(), List.copyOf(notLed));
+    }
+
+    /** Returns how much disk space the snapshot uses beside the table. A thread that the job waits for may call this too. */
+    long exclusiveBytes() throws IOException {
+        Optional<TableSnapshot> snapshot = open;
+        return snapshot.isEmpty() ? 0 : snapshot.get().exclusiveBytes().orElse(listedBytes);
     }
 
     /** Returns the shards that are at the location, also after a failure. */
@@ -115,6 +129,7 @@ public final class AssignedShardBackup {
                 + written.values().stream()
                         .mapToLong(shard -> shard.entry().rawBytes())
                         .sum();
+        listedBytes = all;
         control.total(all, led.size());
         control.phase("table " + request.table(), all, led.size());
         // The coordinator has written the member file before its first request.

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.MemberEncryption;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.internal.http.JobJson;
+import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
 import dev.outrigger.backup.internal.replacement.ReplacementState;
 import dev.outrigger.backup.internal.task.TaskConflictException;
@@ -153,7 +154,7 @@ public final class HttpMemberClient implements MemberClient {
             default ->
                 job.optionalObject("progress")
                         .map(progress ->
-                                new Running(progress.longValue("done_bytes"), progress.optionalLong("total_bytes")))
+                                new Running(progress.longValue("done_bytes"), progress.optionalLong("total_bytes"), progress.optionalString("phase").filter(TaskControl::isWaiting).isPresent()))
                         .orElseGet(Running::new);
         };
     }

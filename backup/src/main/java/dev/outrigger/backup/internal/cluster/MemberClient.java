@@ -85,12 +85,13 @@ public interface MemberClient {
      *
      * @param doneBytes before compression
      * @param totalBytes empty until the files are listed
+     * @param waits whether the member waits for the store
      */
-    record Running(long doneBytes, OptionalLong totalBytes) implements Progress {
+    record Running(long doneBytes, OptionalLong totalBytes, boolean waits) implements Progress {
 
         /** Creates the progress of a job that has reported none. */
         public Running() {
-            this(0, OptionalLong.empty());
+            this(0, OptionalLong.empty(), false);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.create.MemberFailedException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
@@ -33,6 +34,9 @@ final class ShardAssignments {
     /** A member stops after half the member timeout without a renewal. Six renewals in each timeout leave room for lost requests. */
     private static final int RENEWALS_PER_TIMEOUT = 6;
 
+    /** Well below the interval of renewals. */
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofMillis(500);
+
     private final MemberClient members;
     private final TableName table;
 
@@ -45,6 +49,9 @@ final class ShardAssignments {
 
     /** The time after which a shard may be assigned again whose assigned member was not the leader. The placement needs time to change. */
     private final Map<Integer, Instant> retryAt = new HashMap<>();
+
+    /** When the coordinator or a member was last seen to wait for the store. That does not count as time without a leader. */
+    private Instant waitedAt = Instant.MIN;
 
     ShardAssignments(MemberClient members, TableName table, Set<Integer> shards) {
         this.members = members;
@@ -106,13 +113,20 @@ final class ShardAssignments {
             total += assignment.progress.totalBytes().orElse(0);
             isKnown &= assignment.progress.totalBytes().isPresent();
         }
-        return new MemberClient.Running(done, isKnown ? OptionalLong.of(total) : OptionalLong.empty());
+        return new MemberClient.Running(done, isKnown ? OptionalLong.of(total) : OptionalLong.empty(), waitingMember().isPresent());
+    }
+
+    private Optional<NodeAddress> waitingMember() {
+        return assignments.stream()
+                .filter(assignment -> assignment.progress.waits())
+                .map(assignment -> assignment.member)
+                .findFirst();
     }
 
     private void requireLeaderInTime() throws MemberFailedException {
         Instant latest = members.now().minus(members.leaderDeadline());
         for (Map.Entry<Integer, Instant> entry : unassigned.entrySet()) {
-            if (entry.getValue().isBefore(latest)) {
+            if (entry.getValue().isBefore(latest) && waitedAt.isBefore(latest)) {
                 throw new MemberFailedException(
                         "shard " + entry.getKey() + ": nobody who leads it has written it within "
                                 + members.leaderDeadline().toSeconds() + " s");
@@ -147,7 +161,8 @@ final class ShardAssignments {
      * @throws StoreException if the store refuses a member, or fails it too often: the job then ends or waits as on a single node
      */
     void run(Work work, JobControl control) throws IOException, InterruptedException, MemberFailedException {
-        try {
+        Retries.Condition renewal = control.retries().onlyWhile(KEEP_ALIVE_INTERVAL, this::keepAlive);
+        try (renewal) {
             while (!isDone()) {
                 control.throwIfStopped();
                 for (EndedAssignment ended : poll()) {
@@ -162,14 +177,44 @@ final class ShardAssignments {
                 }
                 assign(work);
                 work.progress(progress());
+                waitingMember()
+                        .ifPresentOrElse(
+                                member -> control.waiting(
+                                        "the store of backups is unavailable to member " + member.value()),
+                                control::resumed);
                 if (!isDone()) {
                     members.pause();
                 }
             }
         } finally {
+            control.resumed();
             assignments.forEach(
                     assignment -> assignment.jobId.ifPresent(job -> members.cancel(assignment.member, job)));
         }
+    }
+
+    /**
+     * Keeps the members at work while a request of the coordinator waits for the store. The thread of the job is within that request
+     * meanwhile, even if another thread sends it.
+     */
+    private boolean keepAlive() {
+        waitedAt = members.now();
+        for (Assignment assignment : assignments) {
+            try {
+                if (isRenewalDue(assignment)) {
+                    renew(assignment);
+                }
+            } catch (MemberFailedException e) {
+                return false; // The next attempt meets the refusal too.
+            }
+        }
+        return true;
+    }
+
+    private boolean isRenewalDue(Assignment assignment) {
+        Duration interval = members.memberTimeout().dividedBy(RENEWALS_PER_TIMEOUT);
+        return assignment.jobId.isEmpty()
+                || !assignment.lastRenewedAt.plus(interval).isAfter(members.now());
     }
 
     /** Assigns all shards that can be assigned now to their leaders. */
@@ -237,9 +282,7 @@ final class ShardAssignments {
     }
 
     private Optional<EndedAssignment> poll(Assignment assignment) throws MemberFailedException {
-        Duration timeout = members.memberTimeout().dividedBy(RENEWALS_PER_TIMEOUT);
-        if (assignment.jobId.isEmpty()
-                || !assignment.lastRenewedAt.plus(timeout).isAfter(members.now())) {
+        if (isRenewalDue(assignment)) {
             renew(assignment);
         }
         if (assignment.jobId.isPresent()) {
@@ -247,6 +290,9 @@ final class ShardAssignments {
                 MemberClient.Progress progress =
                         members.poll(assignment.member, assignment.request, assignment.jobId.get());
                 assignment.lastResponseAt = members.now();
+                if (assignment.progress.waits()) {
+                    waitedAt = assignment.lastResponseAt;
+                }
                 return checkEnded(assignment, progress);
             } catch (IOException e) {
                 LOG.debug("Member {} did not respond", assignment.member, e);

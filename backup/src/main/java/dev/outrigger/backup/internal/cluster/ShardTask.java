@@ -3,10 +3,12 @@ package dev.outrigger.backup.internal.cluster;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.http.JobTree;
 import dev.outrigger.backup.internal.jobs.JobServices;
+import dev.outrigger.backup.internal.jobs.SnapshotSpace;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -57,7 +59,8 @@ public final class ShardTask implements TaskHandler {
         ShardBackupRequest request = ShardBackupHandler.requestOf(context.task());
         // Stops the job when its coordinator does not renew the request.
         TaskControl control = new TaskControl(context, transfers(request), () -> shardHandler.isLeaseValid(request));
-        try (BackupRepository repository = services.repositories().open(request.location())) {
+        control.retryDuring(services.outages());
+        try (BackupRepository repository = Repositories.open(services.repositories(), request.location(), control)) {
             return result(
                     request.rehearsal()
                             ? rehearsal.run(new RestoreId(context.task().id().value()), request, repository, control)
@@ -69,6 +72,7 @@ public final class ShardTask implements TaskHandler {
         } catch (BackupConflictException | RejectedRequestException | TableException e) {
             throw TaskFailure.terminal(String.valueOf(e.getMessage()));
         } catch (StoreException | InterruptedIOException e) {
+            requireRunning(control, request);
             LOG.warn("Shards {} of {} were not written", request.shards(), request.table(), e);
             // A full location costs only the table, as on a single node.
             throw TaskFailure.terminal(
@@ -94,7 +98,9 @@ public final class ShardTask implements TaskHandler {
         ReusableShards earlier = ReusableShards.of(services.queue().tasks(TYPE), request);
         AssignedShardBackup backup = new AssignedShardBackup(
                 services.backup(), request, repository, control, earlier, shardHandler.lastLock());
-        try {
+        Retries.Condition limit = new SnapshotSpace(services.restore().target())
+                .limit(context.task().id(), control, backup::exclusiveBytes);
+        try (limit) {
             return backup.run();
         } catch (Exception e) {
             save(context, request, backup.written());
@@ -116,6 +122,15 @@ public final class ShardTask implements TaskHandler {
 
     private TaskControl.Listener transfers(ShardBackupRequest request) {
         return request.rehearsal() ? TaskControl.Listener.NONE : TaskControl.Listener.ofBackups(services.metrics());
+    }
+
+    /** A job that is stopped while it waits for the store sees the failure of the store. That is not why it ends. */
+    private void requireRunning(TaskControl control, ShardBackupRequest request) throws TaskFailure {
+        try {
+            control.throwIfStopped();
+        } catch (JobStoppedException e) {
+            throw stopped(e, control, request);
+        }
     }
 
     /** Ends the task of a closing node as failed, so that the coordinator does not wait for its next start. */

@@ -242,7 +242,7 @@ public final class BackupSnapshots implements AutoCloseable {
         return Optional.ofNullable(completed.get(table)).filter(found -> found.status() == TableStatus.COMPLETED);
     }
 
-    /** Returns how much disk space the snapshots use beside the tables. */
+    /** Returns how much disk space the snapshots use beside the tables. A thread that the job waits for may call this too. */
     public long exclusiveBytes() throws IOException {
         long bytes = 0;
         for (OpenTable table : open.values()) {

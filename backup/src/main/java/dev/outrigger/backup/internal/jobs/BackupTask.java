@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupOutcome;
@@ -56,6 +57,7 @@ public final class BackupTask extends JobAttempt {
         this.maintenance = maintenance;
         this.guard = guard;
         this.whyLate = whyLate;
+        control.retryDuring(services.outages());
     }
 
     /** Returns the location of a job of this type; empty for other jobs. */
@@ -100,10 +102,14 @@ public final class BackupTask extends JobAttempt {
     private BackupOutcome write() throws IOException, RejectedRequestException, TaskFailure {
         BackupSnapshots snapshots = waiting.resume(control.task().id());
         boolean waits = false;
-        try (BackupRepository repository = services.repositories().open(request.location())) {
+        Retries.Condition limit = new SnapshotSpace(services.restore().target())
+                .limit(control.task().id(), control, snapshots::exclusiveBytes);
+        try (limit;
+                BackupRepository repository = services.repositories().open(request.location(), control)) {
             BackupAttempt attempt = at(repository);
             guard.ifPresent(attempt::guardBy);
-            services.replacement().beforeBackup(repository);
+            // Holds a lock that routes and health checks need.
+            services.replacement().beforeBackup(repository.retrying(Retries.NONE));
             BackupOutcome outcome = attempt.run(snapshots);
             return repository.caveats().contains(StoreCaveat.HIDES_UPLOADS)
                     ? outcome.withWarning(StoreCaveat.HIDES_UPLOADS.warning())

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.replacement.Replacement;
@@ -31,6 +32,7 @@ public record JobServices(
         RestoreGate restoreGate,
         Replacement replacement,
         ToolRestores toolRestores,
+        Outages outages,
         LongSupplier nanoTime) {
 
     private static final Log LOG = Log.of("outrigger.backup");

@@ -20,13 +20,17 @@ abstract class MaintenanceTask extends JobAttempt {
         this.request = MaintenanceRequest.decode(task.task().payload());
         this.context = services.backup();
         this.summary = services.metrics().at(request.location());
+        // A cleanup loses nothing by another attempt.
+        if (!task.task().type().equals(GcTask.TYPE)) {
+            control.retryDuring(services.outages());
+        }
     }
 
     abstract TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException;
 
     @Override
     protected final TaskResult attempt() throws IOException, RejectedRequestException {
-        try (BackupRepository repository = services.repositories().open(request.location())) {
+        try (BackupRepository repository = services.repositories().open(request.location(), control)) {
             return attempt(repository);
         } finally {
             if (!request.dryRun()) {

@@ -3,8 +3,12 @@ package dev.outrigger.backup.internal.jobs;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.context.Outages;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.metrics.LocationSummary;
+import dev.outrigger.log.Log;
+import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskCanceledException;
 import dev.outrigger.task.TaskContext;
@@ -14,6 +18,7 @@ import dev.outrigger.task.TaskStopException;
 import dev.outrigger.text.Excerpt;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -22,13 +27,21 @@ import java.util.function.BooleanSupplier;
  */
 public final class TaskControl implements JobControl {
 
+    private static final Log LOG = Log.of("outrigger.backup");
+
     private static final int MAX_PHASE = 100;
+
+    /** Begins the phase of a job that waits in place. Coordinators of other versions and the status page read it, so it must not change. */
+    private static final String WAITS = "waits for the store";
 
     private final TaskContext context;
     private final Listener listener;
     private final BooleanSupplier valid;
     private final JobProgress progress; // guarded by itself
     private final long startedAt = System.nanoTime();
+
+    private volatile Retries retries = Retries.NONE;
+    private boolean waits; // guarded by progress
 
     /** Receives the transfers of a job. Called by many threads. */
     @FunctionalInterface
@@ -78,6 +91,61 @@ public final class TaskControl implements JobControl {
         this.listener = listener;
         this.valid = valid;
         this.progress = new JobProgress(context.task().progress(), System::nanoTime);
+        if (isWaiting(context.task().progress().phase())) { // The last process has ended during a wait.
+            progress.phase("", 0, 0);
+        }
+    }
+
+    /** Tells from the phase of a job that runs whether it waits for its store. */
+    public static boolean isWaiting(String phase) {
+        return phase.startsWith(WAITS);
+    }
+
+    /** Lets this attempt repeat requests during an outage, unless the job may not wait any more. Called before the attempt runs. */
+    public void retryDuring(Outages outages) {
+        if (mayWait()) {
+            retries = outages.retries(this);
+        }
+    }
+
+    @Override
+    public Retries retries() {
+        return retries;
+    }
+
+    @Override
+    public void waiting(String reason) {
+        if (setWaiting(true)) {
+            LogEntry.warn(LOG)
+                    .with("task", task().id())
+                    .with("type", task().type())
+                    .log("Job " + task().id() + " waits, and then continues where it is: " + reason);
+            unlessStopped(() -> log("waits, and then continues where it is: " + reason));
+        }
+    }
+
+    @Override
+    public void resumed() {
+        setWaiting(false);
+    }
+
+    /** Returns whether that is a change. */
+    private boolean setWaiting(boolean now) {
+        synchronized (progress) {
+            boolean changes = waits != now;
+            if (changes) {
+                unlessStopped(() -> report(() -> waits = now));
+            }
+            return changes;
+        }
+    }
+
+    private static void unlessStopped(Runnable report) {
+        try {
+            report.run();
+        } catch (JobStoppedException e) {
+            // Another worker has the job. The wait ends when it asks whether to stop.
+        }
     }
 
     /** Returns the task as it was when the attempt began. */
@@ -190,8 +258,18 @@ public final class TaskControl implements JobControl {
             change.run();
             TaskProgress now = progress.report();
             listener.progress(now.doneBytes(), now.totalBytes().orElse(-1));
-            progress(now);
+            progress(waits ? asWaiting(now) : now);
         }
+    }
+
+    private static TaskProgress asWaiting(TaskProgress now) {
+        return new TaskProgress(
+                shortenPhase(now.phase().isEmpty() ? WAITS : WAITS + "; " + now.phase()),
+                now.doneBytes(),
+                now.totalBytes(),
+                now.doneShards(),
+                now.totalShards(),
+                OptionalLong.empty());
     }
 
     private static void write(Runnable change) {

@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.spi.RestoreTarget;
-import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskId;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,18 +9,13 @@ import java.util.Map;
 /** Keeps the snapshots of backups while these wait for their store, as long as there is enough disk space. Safe for use by many threads. */
 public final class WaitingBackups implements AutoCloseable {
 
-    private static final Log LOG = Log.of("outrigger.backup");
-
-    /** The snapshots of a backup may hold this part of the free space: a tenth. */
-    private static final int MAX_PART = 10;
-
-    private final RestoreTarget target;
+    private final SnapshotSpace space;
     private final Map<TaskId, BackupSnapshots> snapshots = new HashMap<>(); // guarded by this
     private boolean closed; // guarded by this
 
     /** @param target knows the free space */
     public WaitingBackups(RestoreTarget target) {
-        this.target = target;
+        this.space = new SnapshotSpace(target);
     }
 
     /** Returns the snapshots of a job for its next attempt, which keeps or closes them. */
@@ -32,7 +26,7 @@ public final class WaitingBackups implements AutoCloseable {
 
     /** Keeps the snapshots for the next attempt. Closes them if they hold too much; that is checked after each attempt. */
     void keep(TaskId job, BackupSnapshots taken) {
-        if (hasSpace(job, taken) && add(job, taken)) {
+        if (space.allowsKeeping(job, taken::exclusiveBytes) && add(job, taken)) {
             return;
         }
         taken.close();
@@ -43,25 +37,6 @@ public final class WaitingBackups implements AutoCloseable {
             snapshots.put(job, taken);
         }
         return !closed;
-    }
-
-    private boolean hasSpace(TaskId job, BackupSnapshots taken) {
-        try {
-            long held = taken.exclusiveBytes();
-            long usable = target.usableBytes();
-            if (held <= usable / MAX_PART) {
-                return true;
-            }
-            LOG.warn(
-                    "Backup job {} releases its snapshots while it waits: they hold {} bytes, and {} are free. It writes the"
-                            + " incomplete tables again",
-                    job,
-                    held,
-                    usable);
-        } catch (Exception | OutOfMemoryError e) { // The host or its file system fails.
-            LOG.warn("Backup job {} releases its snapshots while it waits, since their size is unknown", job, e);
-        }
-        return false;
     }
 
     /** Closes all snapshots, and from now on each that would be kept. */

@@ -26,6 +26,7 @@ final class LocalRestoreTask extends RestoreTask {
     LocalRestoreTask(JobServices services, TaskContext task) {
         super(services, new TaskControl(task, new Transfers(services)));
         this.job = new RestoreJob(services.restore(), restore, services.repositories(), warnings::add);
+        control.retryDuring(services.outages());
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.store.Location;
@@ -113,6 +115,33 @@ public final class Repositories implements BackupRepository.Opener {
     /** Returns how many change records this process has written. Does not block. */
     public long writtenChanges() {
         return writtenChanges.count();
+    }
+
+    /** Opens the repository at a location for a job, whose requests are repeated during an outage. The caller closes it. */
+    public BackupRepository open(Location location, JobControl job) throws IOException, RejectedRequestException {
+        return open(this, location.toString(), job);
+    }
+
+    /** Opens a repository for a job. To open a directory is a request too. */
+    public static BackupRepository open(BackupRepository.Opener opener, String location, JobControl job)
+            throws IOException, RejectedRequestException {
+        Retries retries = job.retries();
+        if (!retries.isEnabled()) {
+            return opener.open(location);
+        }
+        try (Retries.Tries tries = retries.begin(parseLocation(location), Retries.ANY_KIND)) {
+            while (true) {
+                try {
+                    BackupRepository repository = opener.open(location).retrying(retries);
+                    tries.advanced(); // Not a success of the store: a bucket is opened without a request.
+                    return repository;
+                } catch (StoreException e) {
+                    if (!e.isWorthRepeating() || !tries.awaitStore(e)) {
+                        throw e;
+                    }
+                }
+            }
+        }
     }
 
     /** Searches below a location for allowed ones that have backups, as long as there is time. */

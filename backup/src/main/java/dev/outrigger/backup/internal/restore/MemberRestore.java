@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -14,6 +15,7 @@ import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;
@@ -23,6 +25,7 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -46,6 +49,9 @@ import java.util.stream.Collectors;
 public final class MemberRestore {
 
     private static final Log LOG = Log.of("outrigger.backup");
+
+    /** How often a restore that waits for its store looks for other restores. */
+    private static final Duration PLANS_INTERVAL = Duration.ofSeconds(1);
 
     private final RestoreContext context;
     private final NodeAddress self;
@@ -111,7 +117,8 @@ public final class MemberRestore {
         Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
         if (table.isPresent() && !table.get().state().isSettled()) {
             context.priority().restoreBegins();
-            try {
+            Retries.Condition alone = giveWay(plan.orElseThrow(), control);
+            try (alone) {
                 runOrFail(key, () -> stage(plan.orElseThrow(), table.get(), local, control));
             } finally {
                 context.priority().restoreEnds();
@@ -119,10 +126,24 @@ public final class MemberRestore {
         }
     }
 
+    /** A node downloads for one restore at a time. So one that waits for its store must not keep out another one, whose store may work. */
+    private Retries.Condition giveWay(RestorePlan own, JobControl control) {
+        return control.retries().onlyWhile(PLANS_INTERVAL, () -> {
+            try {
+                return plans.list().plans().stream()
+                        .filter(other -> !other.location().equals(own.location()))
+                        .flatMap(other -> other.tables().stream())
+                        .allMatch(table -> table.state().isSettled());
+            } catch (IOException e) {
+                return true; // No other restore can run without its plan.
+            }
+        });
+    }
+
     private void stage(RestorePlan plan, PlannedTable table, Set<Integer> local, JobControl control) throws Exception {
         Staging key = new Staging(plan.restore(), table.target());
         requireNoExistingTable(plan, table);
-        try (BackupRepository repository = repositories.open(plan.location())) {
+        try (BackupRepository repository = Repositories.open(repositories, plan.location(), control)) {
             ManifestTable source = source(plan, table, repository);
             TableMetadata metadata = new RestoreSource(context, repository, plan.backup()).metadata(source);
             List<ManifestShard> missing = missing(plan, table, local, source);
@@ -378,7 +399,7 @@ public final class MemberRestore {
 
     /** Downloads the shards that the host has lost since the last process staged them. */
     private void fetchLostShards(RestorePlan plan, PlannedTable table, JobControl control) throws Exception {
-        try (BackupRepository repository = repositories.open(plan.location())) {
+        try (BackupRepository repository = Repositories.open(repositories, plan.location(), control)) {
             ManifestTable source = source(plan, table, repository);
             Set<Integer> local = table.progress(self).staged();
             fetch(plan, table, missing(plan, table, local, source), source, repository, control, shard -> {});

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -64,11 +65,17 @@ public final class TableRehearsal {
      */
     public boolean run(ManifestTable table, List<ManifestShard> shards) throws IOException, RejectedRequestException {
         context.priority().rehearsalBegins();
-        try {
+        Retries.Condition priority = context.priority().giveWay(control);
+        try (priority) {
             return shards.isEmpty() || rehearse(table, shards);
         } catch (FileInDoubtException e) {
             throw failed(e.describe());
-        } catch (JobStoppedException | StoreException | RejectedRequestException e) {
+        } catch (StoreException e) {
+            if (!e.isPermanent()) {
+                context.priority().throwIfRestoring();
+            }
+            throw e;
+        } catch (JobStoppedException | RejectedRequestException e) {
             throw e;
         } catch (BadManifestException | CorruptArchiveException e) {
             throw failed(String.valueOf(e.getMessage()));

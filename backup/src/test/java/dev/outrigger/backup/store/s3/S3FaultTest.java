@@ -4,12 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.ManualTicker;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Outages;
+import dev.outrigger.backup.internal.encryption.Encryption;
+import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStoreContract;
+import dev.outrigger.backup.store.Repeater;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
@@ -28,6 +39,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -69,6 +81,22 @@ class S3FaultTest {
     static void stopServer() throws Exception {
         SERVER.get().close();
     }
+
+    private final AtomicBoolean isDown = new AtomicBoolean();
+
+    /** Ends the faults after the first failure, and repeats that request. */
+    private final Repeater repeater = new Repeater() {
+        @Override
+        public <T> T send(String kind, Request<T> request) throws IOException {
+            try {
+                return request.send(false);
+            } catch (StoreException e) {
+                assertThat(e.isWorthRepeating()).isTrue();
+                isDown.set(false);
+                return request.send(true);
+            }
+        }
+    };
 
     @BeforeEach
     void start() throws Exception {
@@ -112,6 +140,49 @@ class S3FaultTest {
         return Stream.of(RequestType.CREATE, RequestType.PART, RequestType.HEAD, RequestType.COMPLETE)
                 .flatMap(step -> faultsOfSmallWrites().map(fault -> Arguments.of(step, fault.get()[0])))
                 .filter(each -> !(each.get()[0] == RequestType.HEAD && each.get()[1] == Fault.REPLY_CUT));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PUT", "CREATE", "PART", "COMPLETE"})
+    void aSinkRepeatsARequestWhoseReplyWasLostAtTheStartOfAnOutage(RequestType lost) throws Exception {
+        faulty.close();
+        attempts(1);
+        byte[] content = lost == RequestType.PUT ? SMALL : LARGE;
+        proxy.plan((step, nth) -> {
+            if (step == lost && nth == 1) {
+                isDown.set(true);
+                return Fault.REPLY_RESET;
+            }
+            return isDown.get() ? Fault.RESET : Fault.NONE;
+        });
+
+        try (ObjectSink sink = store.create(NAME, content.length, repeater)) {
+            sink.write(content);
+            StoredObject written = sink.commit();
+            assertThat(direct.stat(NAME)).contains(written);
+        }
+        assertThat(contentOf(NAME)).isEqualTo(content);
+        assertThat(direct.unfinished()).isEmpty();
+    }
+
+    @Test
+    void aDownloadContinuesAtItsByteAfterAnOutage() throws Exception {
+        direct.replace(NAME, LARGE);
+        faulty.close();
+        attempts(1);
+        proxy.plan((step, nth) -> step != RequestType.GET || nth > 3
+                ? Fault.NONE
+                : nth == 1 ? Fault.REPLY_BROKEN : Fault.UNAVAILABLE);
+        Location at = Location.parse("s3://bucket/any");
+        BackupRepository repository = new BackupRepository(at, store, ManifestSigner.NONE, Encryption.NONE)
+                .retrying(new Outages(new ManualTicker(Duration.ZERO), Outages.MAX_DURATION).retries(JobControl.NONE));
+
+        try (InputStream in = repository
+                .read(new BackupFile(NAME, LARGE.length, new Sha256("0".repeat(64)), Recipients.NONE))
+                .orElseThrow()) {
+            assertThat(in.readAllBytes()).isEqualTo(LARGE);
+        }
+        assertThat(proxy.requestCount(RequestType.GET)).isEqualTo(4);
     }
 
     @ParameterizedTest

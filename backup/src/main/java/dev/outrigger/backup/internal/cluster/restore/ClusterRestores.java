@@ -1,6 +1,8 @@
 package dev.outrigger.backup.internal.cluster.restore;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
@@ -90,6 +92,11 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     @Override
     public BackupRepository open(String location) throws IOException, RejectedRequestException {
         return services.repositories().open(location);
+    }
+
+    @Override
+    public Retries retries(JobControl work) {
+        return services.outages().retries(work);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.cluster.restore;
 import dev.outrigger.backup.internal.cluster.restore.RestoreWorkers.Kind;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -89,7 +90,7 @@ public final class Reconciler {
         this.node = node;
         this.others = others;
         this.plans = new RestorePlans(context.plans());
-        this.workers = new RestoreWorkers(staging, others, clock, node);
+        this.workers = new RestoreWorkers(staging, others, clock, node, node::retries);
         this.errorPrefix = "member " + placement.self().value() + ": ";
         this.memberRestore = new MemberRestore(context, placement.self(), errorPrefix, plans, node);
     }
@@ -102,6 +103,11 @@ public final class Reconciler {
 
         /** Sets which tables are missing on this node until a restore brings them back. */
         void setMissingTables(Map<RestoreId, Set<TableName>> tables);
+
+        /** Returns what repeats the requests of some work during an outage. Called by the thread of that work. */
+        default Retries retries(JobControl work) {
+            return Retries.NONE;
+        }
 
         /** Returns where the work of this node records that it pauses the host. */
         Pauses pauses();
@@ -232,6 +238,7 @@ public final class Reconciler {
             memberRestore.stage(key, local, control);
         } catch (StoreException e) {
             if (!e.isPermanent()) {
+                control.throwIfStopped(); // That ends a wait for the store.
                 throw e;
             }
             LOG.warn("Restore {} ends, since the store refuses this member", key.restore(), e);

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.cluster.restore;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
@@ -25,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -41,6 +43,7 @@ final class RestoreWorkers {
     private final Executor others;
     private final InstantSource clock;
     private final TaskControl.Listener listener;
+    private final Function<JobControl, Retries> retriesOf;
     private final Map<Staging, Work> busy = new HashMap<>(); // guarded by this
     private final Map<Staging, Backoff> backoffs = new HashMap<>(); // guarded by this
     private final Set<Finished> finished = new HashSet<>(); // guarded by this
@@ -54,8 +57,15 @@ final class RestoreWorkers {
      * @param staging downloads shards, of one table at a time
      * @param others does all other work, for all tables at once, because the host's work for one table may depend on another table
      * @param listener receives the number of downloaded bytes
+     * @param retriesOf returns the retries of one piece of work
      */
-    RestoreWorkers(Executor staging, Executor others, InstantSource clock, TaskControl.Listener listener) {
+    RestoreWorkers(
+            Executor staging,
+            Executor others,
+            InstantSource clock,
+            TaskControl.Listener listener,
+            Function<JobControl, Retries> retriesOf) {
+        this.retriesOf = retriesOf;
         this.staging = staging;
         this.others = others;
         this.clock = clock;
@@ -168,6 +178,8 @@ final class RestoreWorkers {
         private final AtomicLong doneBytes = new AtomicLong();
         private volatile long downloadBytes;
         private volatile boolean stopped;
+        private volatile boolean waits;
+        private volatile Retries retries = Retries.NONE;
 
         private Work(Staging key, Kind kind, Step step) {
             this.key = key;
@@ -180,6 +192,7 @@ final class RestoreWorkers {
             boolean done = false;
             try {
                 throwIfStopped();
+                retries = retriesOf.apply(this);
                 step.run(this);
                 done = true;
             } catch (JobStoppedException e) {
@@ -205,9 +218,30 @@ final class RestoreWorkers {
 
         @Override
         public void transferred(long bytes) {
-            obstacles.remove(key.restore());
+            if (!waits) {
+                obstacles.remove(key.restore());
+            }
             listener.transferred(bytes);
             listener.progress(doneBytes.addAndGet(bytes), downloadBytes);
+        }
+
+        @Override
+        public Retries retries() {
+            return retries;
+        }
+
+        /** The coordinator learns of it from the plan. */
+        @Override
+        public void waiting(String reason) {
+            waits = true;
+            obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
+            LOG.warn("Restore {}: table {} waits, and then continues where it is: {}", key.restore(), key.table(), reason);
+        }
+
+        @Override
+        public void resumed() {
+            waits = false;
+            obstacles.remove(key.restore());
         }
 
         @Override

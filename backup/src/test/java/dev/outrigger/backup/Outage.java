@@ -1,0 +1,50 @@
+package dev.outrigger.backup;
+
+import dev.outrigger.backup.store.MemoryStore.Hook;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.json.JsonObject;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+
+/** A store that stops answering at a certain request, until a test ends that. Safe for use by many threads. */
+final class Outage implements Hook {
+
+    private final Operation first;
+    private final String prefix;
+    private final AtomicBoolean hasBegun = new AtomicBoolean();
+
+    private volatile boolean hasEnded;
+
+    /** Begins with the first operation of a kind for a name with a prefix. */
+    Outage(Operation first, String prefix) {
+        this.first = first;
+        this.prefix = prefix;
+    }
+
+    /** Waits until a job says that it waits in place, and returns it. */
+    static JsonObject awaitWaiting(Supplier<JsonObject> job) {
+        return Awaitility.await().until(job::get, Outage::isWaiting);
+    }
+
+    static boolean isWaiting(JsonObject job) {
+        return job.string("state").equals("running")
+                && job.object("progress").optionalString("phase").orElse("").startsWith("waits for the store");
+    }
+
+    @Override
+    public void before(Operation operation, String name) throws IOException {
+        if (operation == first && name.startsWith(prefix)) {
+            hasBegun.set(true);
+        }
+        if (hasBegun.get() && !hasEnded) {
+            throw new StoreException(StoreException.Kind.WAIT, "no answer");
+        }
+    }
+
+    void end() {
+        hasEnded = true;
+    }
+}

@@ -1,0 +1,205 @@
+package dev.outrigger.backup;
+
+import static dev.outrigger.backup.TestNode.backupRequest;
+import static dev.outrigger.backup.TestNode.jobIdOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import dev.outrigger.backup.internal.context.Outages;
+import dev.outrigger.backup.internal.node.LocationCheck;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Predicate;
+import dev.outrigger.http.Method;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The jobs of a single node while they wait for the store in place. */
+class ShortOutageTest {
+
+    private static final String OVERWRITE = "\"restore_mode\":\"overwrite\"";
+    private static final String OTHER = "s3://bucket/other";
+
+    @TempDir
+    Path directory;
+
+    private TestNode node;
+    private Outage outage;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = new TestNode(directory, builder -> {
+                    builder.roots.clear();
+                    return builder.root(TestNode.TEST_LOCATION).root(OTHER).retryFor(Outages.MAX_DURATION);
+                })
+                .start();
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        node.close();
+    }
+
+    /** Begins a job that meets an outage at its first archive, and waits until it says so. */
+    private String waitingJob(Operation first, String path, String body) {
+        outage = new Outage(first, "shard-");
+        node.store().setHook(outage);
+        String job = jobIdOf(node.post(path, body));
+        Outage.awaitWaiting(() -> node.job(job));
+        return job;
+    }
+
+    private String waitingBackup() {
+        return waitingJob(Operation.CREATE, "/backup?wait=0", backupRequest("b1"));
+    }
+
+    private JsonObject advanceUntil(String job, Duration step, Predicate<JsonObject> condition) {
+        return await().until(
+                        () -> {
+                            JsonObject now = node.job(job);
+                            if (!condition.test(now)) {
+                                node.advance(step);
+                            }
+                            return now;
+                        },
+                        condition);
+    }
+
+    private JsonObject advanceUntil(String job, Duration step, String state) {
+        return advanceUntil(job, step, now -> now.string("state").equals(state));
+    }
+
+    private static String at(String location, String more) {
+        return "{\"backup_id\":\"b1\",\"location\":\"" + location + "\"" + more + "}";
+    }
+
+    @Test
+    void aJobSaysOnceThatItWaitsAndThenContinuesItsAttempt() throws Exception {
+        try (LogCapture log = LogCapture.at(Level.WARN)) {
+            String job = waitingBackup();
+            assertThat(node.job(job).object("progress").string("phase")).isEqualTo("waits for the store; table orders");
+            node.clock.advance(Duration.ofMinutes(5));
+            outage.end();
+            JsonObject ended = advanceUntil(job, Duration.ofSeconds(1), "completed");
+
+            assertThat(ended.longValue("attempts")).isOne();
+            assertThat(ended.longValue("waits")).isZero();
+            assertThat(ended.object("progress").string("phase")).isEqualTo("committing");
+            assertThat(log.events())
+                    .extracting(ILoggingEvent::getFormattedMessage)
+                    .filteredOn(message -> message.contains("waits"))
+                    .singleElement()
+                    .asString()
+                    .contains(job, "the store of backups is not available: no answer");
+        }
+    }
+
+    @Test
+    void afterTenMinutesAJobWaitsInTheQueueAndItsNextAttemptsDoNotWaitInPlace() {
+        String job = waitingBackup();
+        node.clock.advance(Duration.ofMinutes(10));
+        assertThat(node.await(job, "pending").string("last_error")).contains("no answer");
+
+        node.advance(Duration.ofSeconds(10));
+        await().until(() -> node.job(job).longValue("waits") == 2);
+
+        outage.end();
+        advanceUntil(job, Duration.ofSeconds(10), "completed");
+    }
+
+    @Test
+    void aCancellationEndsTheWaitAndReleasesTheSnapshots() throws IOException {
+        String job = waitingBackup();
+        node.post("/jobs/" + job + "/cancel", "");
+
+        node.await(job, "canceled");
+        assertThat(node.tables.leftovers()).isEmpty();
+    }
+
+    @Test
+    void closingEndsTheWaitAndTheNextProcessContinues() throws Exception {
+        String job = waitingBackup();
+        node.close();
+        assertThat(node.tables.leftovers()).isEmpty();
+
+        outage.end();
+        node.start();
+        advanceUntil(job, Duration.ofSeconds(10), "completed");
+    }
+
+    @Test
+    void snapshotsThatGetTooLargeEndTheWaitAndAreReleased() throws IOException {
+        String job = waitingBackup();
+        node.tables.usableBytes(10);
+        node.clock.advance(Duration.ofSeconds(10));
+
+        node.await(job, "pending");
+        assertThat(node.tables.leftovers()).isEmpty();
+    }
+
+    @Test
+    void theCheckOfLocationsLearnsOfAWaitAndNeitherItNorARouteWaits() {
+        await().until(() -> !checkLocations().contains("not tried yet"));
+        waitingBackup();
+        node.advance(Duration.ofSeconds(10));
+
+        await().until(() -> checkLocations().contains("no answer"));
+        assertThat(TestNode.awaitResponse(node.send(Method.GET, "/backups?location=" + TestNode.TEST_LOCATION, "")))
+                .startsWith("503 ");
+    }
+
+    private String checkLocations() throws Exception {
+        return node.sidecar.checks.get(LocationCheck.NAME).check().toString();
+    }
+
+    @Test
+    void aVerificationRecordsNoDamageAfterAnOutageOfAnyLength() {
+        node.backUp("b1");
+        String job = waitingJob(Operation.READ, "/backups/b1/verify", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}");
+        node.clock.advance(Duration.ofMinutes(10));
+        node.await(job, "pending");
+        outage.end();
+
+        assertThat(node.get("/backups/b1?location=" + TestNode.TEST_LOCATION)).doesNotContain("damaged");
+        assertThat(advanceUntil(job, Duration.ofSeconds(10), "completed")
+                        .object("result")
+                        .string("status"))
+                .isEqualTo("fine");
+    }
+
+    @Test
+    void aWaitingRestoreGivesWayToOneFromAnotherLocation() {
+        node.backUp("b1");
+        TestNode.awaitResponse(node.send(Method.POST, "/backup", at(OTHER, "")));
+        String first = waitingJob(
+                Operation.READ, "/restore", backupRequest("b1", OVERWRITE + ",\"table_names\":[\"orders\"]"));
+        String second = jobIdOf(node.post("/restore", at(OTHER, "," + OVERWRITE + ",\"table_names\":[\"users\"]")));
+        node.clock.advance(Duration.ofSeconds(1));
+
+        node.await(second, "completed");
+        assertThat(node.job(first).string("state")).isEqualTo("pending");
+    }
+
+    @Test
+    void aWaitingTestRestoreGivesWayToARestore() {
+        node.tables.allowRehearsals();
+        node.backUp("b1");
+        TestNode.awaitResponse(node.send(Method.POST, "/backup", at(OTHER, "")));
+        String test = waitingJob(Operation.READ, "/backups/b1/prove", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}");
+        CountDownLatch release = new CountDownLatch(1);
+        node.store(OTHER).setHook(StoreHooks.blockingReads("shard-", release));
+        String restore = jobIdOf(node.post("/restore", at(OTHER, "," + OVERWRITE)));
+
+        node.await(test, "pending");
+        release.countDown();
+        node.await(restore, "completed");
+    }
+}
