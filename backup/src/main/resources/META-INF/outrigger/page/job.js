@@ -39,6 +39,7 @@ import { ago, bytes, count, dateTime, duration } from './text.js';
 /** @type {Record<string, string>} */
 const TONES = {
     completed: 'good', failed: 'bad', canceled: 'warn', partial: 'warn', 'found damage': 'bad', 'only verified': 'warn', 'not decrypted': 'warn',
+    'waits for the store': 'warn',
 };
 
 /** @type {Record<string, string>} */
@@ -121,12 +122,13 @@ const subject = (job, { backups }) =>
  *
  * @type {(job: Part & Partial<Job>) => Element}
  */
-function outcome({ state, result }) {
+function outcome({ state, result, progress: now }) {
     const { status, proven_by: proof, damaged, depth } = /** @type {Record<string, any>} */ (result ?? {});
     const text = (status === 'partial' && 'partial')
         || ((status === 'damaged' || damaged?.length > 0) && 'found damage')
         || (depth === 'stored' && 'not decrypted')
         || (proof === 'reading' && 'only verified')
+        || (state === 'running' && now?.phase?.startsWith('waits for the store') && 'waits for the store')
         || state;
     return h('span', { class: `word ${TONES[text] ?? 'unknown'}` }, text);
 }

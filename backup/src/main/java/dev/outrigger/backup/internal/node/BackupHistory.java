@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
@@ -26,7 +27,9 @@ public record BackupHistory(Supplier<Collection<Task>> jobs, Function<Task, Opti
         return jobs.get().stream()
                 .filter(job -> job.state() == TaskState.COMPLETED
                         || job.state() == TaskState.FAILED
-                        || (job.state() == TaskState.PENDING && job.waits() > 0))
+                        || (job.state() == TaskState.PENDING && job.waits() > 0)
+                        || (job.state() == TaskState.RUNNING
+                                && TaskControl.isWaiting(job.progress().phase())))
                 .filter(job -> locationOf.apply(job).filter(root::contains).isPresent())
                 .findFirst()
                 .map(job -> new Write(job.id(), job.state() == TaskState.COMPLETED, job.waits()));
