@@ -202,7 +202,7 @@ public final class BackupTool {
                     Optional.ofNullable(endpoint).or(variables::s3Endpoint),
                     Optional.ofNullable(region).or(variables::s3Region),
                     invocation.variables())) {
-                OpenLocation at = new OpenLocation(stores, location, keys, output);
+                OpenLocation at = new OpenLocation(stores, location, keys, output, invocation);
                 at.requireExists();
                 use.at(at);
             }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.Outages;
 import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
  * @param out not a {@link PrintStream}, which would hide a closed pipe and a full disk
  * @param terminal whether {@code err} is a terminal
  * @param directory the working directory
+ * @param outages tells how long a download waits for the store, and by which clock
  */
 record Invocation(
         List<String> arguments,
@@ -32,7 +34,8 @@ record Invocation(
         InputStream in,
         OutputStream out,
         PrintStream err,
-        boolean terminal) {
+        boolean terminal,
+        Outages outages) {
 
     /** Linux has here as bytes what Java has decoded by the locale. The POSIX locale loses all characters beyond ASCII. */
     private static final Path PROCESS = Path.of("/proc/self");
@@ -45,7 +48,8 @@ record Invocation(
                 System.in,
                 new FileOutputStream(FileDescriptor.out),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8),
-                !"dumb".equals(System.getenv("TERM")) && errorsGoToTerminal());
+                !"dumb".equals(System.getenv("TERM")) && errorsGoToTerminal(),
+                new Outages(System::nanoTime, Outages.MAX_DURATION));
     }
 
     /** Returns a command of the tool as a shell needs it. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -31,8 +32,10 @@ final class OpenLocation {
     private final KeyArguments.Signing signing;
     private final KeyArguments.Decrypting decrypting;
     private final Output output;
+    private final Invocation invocation;
 
-    OpenLocation(ReadOnlyStores stores, Location location, KeyArguments keys, Output output) {
+    OpenLocation(ReadOnlyStores stores, Location location, KeyArguments keys, Output output, Invocation invocation) {
+        this.invocation = invocation;
         this.stores = stores;
         this.location = location;
         this.signing = keys.signing();
@@ -106,6 +109,16 @@ final class OpenLocation {
     /** Returns the repository, which accepts only what one of the keys has signed if there are any. */
     BackupRepository repository() throws IOException {
         return repository(signing.acceptsUnsigned() ? signer().acceptingUnsigned() : signer());
+    }
+
+    /** Returns the repository for a download, which outlasts a short outage. All else fails at once, since it has nothing to lose. */
+    BackupRepository repositoryForDownload() throws IOException {
+        return repository().retrying(invocation.outages().retries(new JobControl() {
+            @Override
+            public void waiting(String reason) {
+                invocation.err().println((invocation.terminal() ? "\n" : "") + BackupTool.NAME + ": the download waits, and then continues where it is: " + reason);
+            }
+        }));
     }
 
     private ManifestSigner signer() {

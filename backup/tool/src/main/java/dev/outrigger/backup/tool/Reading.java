@@ -61,7 +61,7 @@ final class Reading {
 
     private void read(PartReceiver receiver, Progress progress, int parallelShards) throws IOException {
         loadZstd();
-        BackupRepository repository = at.repository();
+        BackupRepository repository = at.repositoryForDownload();
         try {
             new Verification(repository, progress, Throttle.NONE, parallelShards)
                     .read(backup, parts, new Recorder(repository, receiver));

@@ -2,13 +2,17 @@ package dev.outrigger.backup.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.Outages;
+import dev.outrigger.backup.internal.context.Ticker;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +65,36 @@ class BucketTest extends ToolTestBase {
         assertThat(s3("show" + AT + "new").out()).contains("Locked until  2999-01-01T00:00:00Z\n");
         assertThat(s3("show" + AT + "new --json").json().string("locked_until")).startsWith("2999-01-01T");
         assertThat(run("show backups/prod new").out()).as("a copy").doesNotContain("Locked");
+    }
+
+    @Test
+    void aDownloadSaysThatItWaitsAndContinuesAfterAnOutage() {
+        AtomicLong nanos = new AtomicLong();
+        Ticker ticker = new Ticker() {
+            @Override
+            public long nanoTime() {
+                return nanos.get();
+            }
+
+            @Override
+            public void sleep(long more) {
+                nanos.addAndGet(more);
+            }
+        };
+        bucket.beforeGet = key -> {
+            if (key.contains("shard-0-users") && nanos.get() == 0) {
+                throw new IOException("the connection is closed without an answer");
+            }
+        };
+
+        Run run = Run.during(
+                new Outages(ticker, Outages.MAX_DURATION),
+                home,
+                Map.of("AWS_REGION", "eu-west-3"),
+                ("verify" + AT + "b1 --s3-endpoint " + bucket.endpoint()).split(" +"));
+
+        assertThat(run.code()).isZero();
+        assertThat(run.err()).containsOnlyOnce("the download waits, and then continues where it is");
     }
 
     @Test

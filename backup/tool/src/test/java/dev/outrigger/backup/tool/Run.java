@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import java.io.ByteArrayInputStream;
@@ -10,12 +11,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** What a run of the tool has printed, and how it has ended. */
 record Run(int code, String out, String err) {
+
+    static final Outages NO_RETRIES = new Outages(System::nanoTime, Duration.ZERO);
 
     /** Runs the tool in this process. The directory is the working directory and the home. */
     static Run in(Path directory, String... arguments) {
@@ -35,12 +39,28 @@ record Run(int code, String out, String err) {
         return run(directory, Map.of(), false, "", steps, arguments);
     }
 
+    /** Runs the tool with retries in place. All other runs fail at the first outage, as if it had lasted too long. */
+    static Run during(Outages outages, Path directory, Map<String, String> variables, String... arguments) {
+        return run(directory, variables, false, "", step -> {}, outages, arguments);
+    }
+
     private static Run run(
             Path directory,
             Map<String, String> variables,
             boolean terminal,
             String input,
             Consumer<String> steps,
+            String[] arguments) {
+        return run(directory, variables, terminal, input, steps, NO_RETRIES, arguments);
+    }
+
+    private static Run run(
+            Path directory,
+            Map<String, String> variables,
+            boolean terminal,
+            String input,
+            Consumer<String> steps,
+            Outages outages,
             String[] arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -52,7 +72,8 @@ record Run(int code, String out, String err) {
                         new ByteArrayInputStream(input.getBytes(UTF_8)),
                         out,
                         new PrintStream(err, true, UTF_8),
-                        terminal),
+                        terminal,
+                        outages),
                 steps);
         return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
     }
