@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Writes the shards that the coordinator of a backup has requested from this member, from one snapshot. Uses the shards again that
@@ -39,6 +40,7 @@ public final class AssignedShardBackup {
     private final ShardBackupRequest request;
     private final BackupRepository repository;
     private final JobControl control;
+    private final LongAdder readBytes = new LongAdder();
     private final ReusableShards earlier;
     private final LockFence fence;
     private final SeriesBases.Cache bases;
@@ -103,7 +105,7 @@ public final class AssignedShardBackup {
         Set<Integer> notLed = new TreeSet<>(request.shards());
         led.forEach(shard -> notLed.remove(shard.description().id()));
         archive(led, takenAt);
-        return new ShardBackupResult(snapshot.description(), written(), List.copyOf(notLed));
+        return new ShardBackupResult(snapshot.description(), written(), List.copyOf(notLed), true, readBytes.sum());
     }
 
     /** Returns how much disk space the snapshot uses beside the table. A thread that the job waits for may call this too. */
@@ -134,7 +136,7 @@ public final class AssignedShardBackup {
         control.phase("table " + request.table(), all, led.size());
         // The coordinator has written the member file before its first request.
         Optional<SeriesBases> series = bases.get(repository, request.token(), request.series(), context.nodeId());
-        new ShardBackup(context, repository, new WrittenObjects(), control, request.createdAt())
+        new ShardBackup(context, repository, new WrittenObjects(), control, request.createdAt(), readBytes::add)
                 .writeAll(request.table(), missing, request.names(), series, new ShardBackup.Listener() {
                     @Override
                     public void beforeCommit(ObjectName name) throws Exception {

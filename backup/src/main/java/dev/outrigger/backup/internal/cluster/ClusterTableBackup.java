@@ -173,6 +173,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
     /** Accepts shards only if the location has what the member has written. */
     @Override
     public boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException {
+        attempt.snapshots().addRead(result.readBytes());
         List<Optional<StoredObject>> found = backup.find(
                 result.shards().stream().map(shard -> shard.stored().name()).toList());
         for (int i = 0; i < found.size(); i++) {

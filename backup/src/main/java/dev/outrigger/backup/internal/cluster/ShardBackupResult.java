@@ -21,18 +21,19 @@ import java.util.Optional;
  * @param shards the written shards, in ascending order of their ids
  * @param notLed the ids of the shards that the member does not lead; other members have to write them
  * @param opened false if the shards were rehearsed, but the host cannot open them beside the live ones
+ * @param readBytes what the member has read of the host's files for this request
  */
 public record ShardBackupResult(
-        TableDescription table, List<WrittenShard> shards, List<Integer> notLed, boolean opened) {
+        TableDescription table, List<WrittenShard> shards, List<Integer> notLed, boolean opened, long readBytes) {
 
     public ShardBackupResult {
         shards = List.copyOf(shards);
         notLed = List.copyOf(notLed);
     }
 
-    /** Creates the result of a backup. */
+    /** Creates a result for which none of the host's files was read. */
     public ShardBackupResult(TableDescription table, List<WrittenShard> shards, List<Integer> notLed) {
-        this(table, shards, notLed, true);
+        this(table, shards, notLed, true, 0);
     }
 
     public void writeTo(JsonWriter json) {
@@ -44,7 +45,8 @@ public record ShardBackupResult(
                                 .field("indexes", table.indexes()))
                 .objects("shards", shards, ShardBackupResult::write)
                 .numbers("not_led", notLed)
-                .field("opened", opened);
+                .field("opened", opened)
+                .field("read_bytes", readBytes);
     }
 
     private static void write(JsonWriter json, WrittenShard shard) {
@@ -83,7 +85,12 @@ public record ShardBackupResult(
                             table.string("indexes")),
                     shards,
                     notLed,
-                    json.optionalBoolean("opened").orElse(true));
+                    json.optionalBoolean("opened").orElse(true),
+                    // A member with an earlier release has read everything.
+                    json.optionalLong("read_bytes")
+                            .orElseGet(() -> shards.stream()
+                                    .mapToLong(shard -> shard.entry().rawBytes())
+                                    .sum()));
         } catch (JsonFormatException | ArithmeticException | DateTimeException e) {
             throw new IllegalArgumentException("report: " + e.getMessage(), e);
         }

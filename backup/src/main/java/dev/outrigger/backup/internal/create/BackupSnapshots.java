@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,8 @@ public final class BackupSnapshots implements AutoCloseable {
     private final ReservedNames reservedNames = new ReservedNames();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final SeriesBases.Cache bases = new SeriesBases.Cache();
+
+    private final LongAdder readBytes = new LongAdder();
 
     private final Set<SeriesId> joined = new LinkedHashSet<>();
 
@@ -62,6 +65,16 @@ public final class BackupSnapshots implements AutoCloseable {
      * @param written the shards that are at the location, by their ids; several threads add to it
      */
     record OpenTable(TableSnapshot snapshot, ListedTable files, Instant takenAt, Map<Integer, ManifestShard> written) {}
+
+    /** Counts bytes that this node or a member has read of the host's files. Any thread may call this. */
+    public void addRead(long bytes) {
+        readBytes.add(bytes);
+    }
+
+    /** Returns what the attempts with these snapshots have read of the host's files. */
+    public long readBytes() {
+        return readBytes.sum();
+    }
 
     WrittenObjects writtenObjects() {
         return writtenObjects;

@@ -74,7 +74,8 @@ public final class LocalTableWriter implements TableWriter {
                         attempt.repository(),
                         attempt.writtenObjects(),
                         attempt.control(),
-                        attempt.request().requestedAt())
+                        attempt.request().requestedAt(),
+                        attempt.snapshots()::addRead)
                 .writeAll(
                         table,
                         missing,

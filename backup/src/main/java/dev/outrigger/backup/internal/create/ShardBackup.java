@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 
 /** Writes shards of one snapshot, several at once: for the backup of this node, or for the coordinator of a cluster. Used by one thread. */
 public final class ShardBackup {
@@ -41,6 +42,7 @@ public final class ShardBackup {
     private final WrittenObjects writtenObjects;
     private final JobControl control;
     private final Instant createdAt;
+    private final LongConsumer readBytes;
 
     /** Limits how many shards are compressed at once. Others wait for the disk or the store meanwhile. */
     private final Semaphore compressing;
@@ -63,17 +65,20 @@ public final class ShardBackup {
     private record Target(
             ArchiveHeader header, ListedShard shard, ObjectName name, Listener listener, TableSkipping skipping) {}
 
+    /** @param readBytes receives how much is read of the host's files; called by several threads */
     public ShardBackup(
             BackupContext context,
             BackupRepository repository,
             WrittenObjects writtenObjects,
             JobControl control,
-            Instant createdAt) {
+            Instant createdAt,
+            LongConsumer readBytes) {
         this.context = context;
         this.repository = repository;
         this.writtenObjects = writtenObjects;
         this.control = control;
         this.createdAt = createdAt;
+        this.readBytes = readBytes;
         this.compressing = new Semaphore(Math.max(1, context.parallelShards()));
     }
 
@@ -97,13 +102,15 @@ public final class ShardBackup {
         ShardArchiveWriter writer = new ShardArchiveWriter(
                 shards.size() > 1 ? context.compression().withWorkers(0) : context.compression(),
                 repository.files().recipients(),
-                new TransferControl(context.throttle(), control::transferred, control::throwIfStopped));
+                new TransferControl(
+                        context.throttle(), readBytes.andThen(control::transferred), control::throwIfStopped));
         // Also for archives: their parts need the memory that readers would use.
         try (PieceWorkers workers = new PieceWorkers(context, repository.sendLimits())) {
             List<Callable<Boolean>> work = new ArrayList<>();
             for (ListedShard shard : shards) {
                 work.add(() -> {
-                    Target target = new Target(header(table, shard), shard, names.shard(table, shard.id()), listener, skipping);
+                    Target target =
+                            new Target(header(table, shard), shard, names.shard(table, shard.id()), listener, skipping);
                     if (bases.isPresent()) {
                         writePieces(writer, workers, target, names.id(), bases.get());
                     } else {

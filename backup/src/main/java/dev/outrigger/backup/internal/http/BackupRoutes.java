@@ -50,6 +50,7 @@ public final class BackupRoutes {
             .optional("size_bytes", JsonSchema.integer())
             .optional("added_bytes", JsonSchema.integer())
             .optional("series", JsonSchema.string())
+            .optional("read_bytes", JsonSchema.integer())
             .optional("locked_until", JsonSchema.time())
             .optional("warnings", JsonSchema.listOf(JsonSchema.string()))
             .named("BackupOutcome");

@@ -30,7 +30,7 @@ public final class BackupJson {
     private BackupJson() {}
 
     /** Returns the outcome of a backup: {@code {backup_id, job_id, tables:[{name,status,error}], status}}. */
-    static byte[] outcome(BackupOutcome outcome, TaskId job) {
+    static byte[] outcome(BackupOutcome outcome, TaskId job, long readBytes) {
         return backup(
                 outcome.id(),
                 job,
@@ -38,7 +38,10 @@ public final class BackupJson {
                 outcome.status(),
                 outcome.tables().isEmpty() ? Optional.of(outcome.failure()) : Optional.empty(),
                 json -> {
-                    outcome.increment().ifPresent(increment -> increment.write(json));
+                    outcome.increment().ifPresent(increment -> {
+                        increment.write(json);
+                        json.field("read_bytes", readBytes);
+                    });
                     outcome.lockedUntil().ifPresent(until -> json.field("locked_until", until));
                     if (!outcome.warnings().isEmpty()) {
                         json.strings("warnings", first(outcome.warnings()));

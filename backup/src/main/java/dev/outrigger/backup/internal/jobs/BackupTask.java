@@ -75,8 +75,9 @@ public final class BackupTask extends JobAttempt {
             cleanUp(late);
             throw late;
         }
-        BackupOutcome outcome = new RestoreSpace(services, control.task().id()).addWarning(write());
-        String document = new String(BackupJson.outcome(outcome, control.task().id()), UTF_8);
+        BackupSnapshots snapshots = waiting.resume(control.task().id());
+        BackupOutcome outcome = new RestoreSpace(services, control.task().id()).addWarning(write(snapshots));
+        String document = new String(BackupJson.outcome(outcome, control.task().id(), snapshots.readBytes()), UTF_8);
         if (outcome.outcome() == JobOutcome.FAILED) {
             throw failed(SavedOutcome.ended(document), outcome.failure());
         }
@@ -99,8 +100,7 @@ public final class BackupTask extends JobAttempt {
         return new TaskResult(Optional.of(document));
     }
 
-    private BackupOutcome write() throws IOException, RejectedRequestException, TaskFailure {
-        BackupSnapshots snapshots = waiting.resume(control.task().id());
+    private BackupOutcome write(BackupSnapshots snapshots) throws IOException, RejectedRequestException, TaskFailure {
         boolean waits = false;
         Retries.Condition limit = new SnapshotSpace(services.restore().target())
                 .limit(control.task().id(), control, snapshots::exclusiveBytes);
