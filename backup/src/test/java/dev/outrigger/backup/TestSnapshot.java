@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Contains hard links to a generation of {@link TestTables}. Removes them when it is closed. */
+/** Contains hard links to a generation of {@link TestTables}. Removes them when it is closed. Files named {@code *.segment} are immutable. */
 final class TestSnapshot implements TableSnapshot {
 
     private final Path links;
@@ -72,7 +72,8 @@ final class TestSnapshot implements TableSnapshot {
                 List<ShardFile> files = new ArrayList<>();
                 try (Stream<Path> found = Files.walk(directory)) {
                     for (Path file : found.filter(Files::isRegularFile).sorted().toList()) {
-                        files.add(ShardFile.of(directory.relativize(file).toString(), file));
+                        String path = directory.relativize(file).toString();
+                        files.add(path.endsWith(".segment") ? ShardFile.immutable(path, file) : ShardFile.of(path, file));
                     }
                 }
                 return files;
