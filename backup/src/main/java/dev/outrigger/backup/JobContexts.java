@@ -80,7 +80,8 @@ final class JobContexts {
                 new RestoreGate(),
                 replacement,
                 jobStores.toolRestores(),
-                new Outages(backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait()))),
+                new Outages(
+                        backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait()))),
                 settings.nanoTime);
     }
 

@@ -163,10 +163,12 @@ class ClusterShortOutageTest {
         Outage outage = outage(n2, Operation.READ);
         try (LogCapture log = LogCapture.at(Level.WARN)) {
             String job = jobIdOf(n1.post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
-            advanceUntil(job, now -> now.object("progress")
-                    .optionalString("phase")
-                    .orElse("")
-                    .startsWith("waits for n2"));
+            advanceUntil(
+                    job,
+                    now -> now.object("progress")
+                            .optionalString("phase")
+                            .orElse("")
+                            .startsWith("waits for n2"));
             outage.end();
 
             assertThat(complete(job).object("result").string("status")).isEqualTo("completed");

@@ -77,8 +77,8 @@ class OutageCostTest {
 
     private void start(String store, boolean incremental) throws IOException {
         s3 = new FakeS3();
-        s3.fault = call -> Optional.of(FakeS3.Answer.error(503, "ServiceUnavailable"))
-                .filter(any -> isDown);
+        s3.fault = call ->
+                Optional.of(FakeS3.Answer.error(503, "ServiceUnavailable")).filter(any -> isDown);
         root = store.equals("bucket")
                 ? "s3://backups/kv"
                 : "file://" + Files.createDirectory(directory.resolve("disk"));
@@ -141,7 +141,8 @@ class OutageCostTest {
         assertThat(processed.get() - start).as(path).isBetween((long) SHARD_BYTES, SHARD_BYTES * 101L / 100);
         assertThat(s3.calls.stream()
                         .skip(earlierCalls)
-                        .filter(call -> call.operation().equals("GetObject") && call.key().contains(".zst"))
+                        .filter(call -> call.operation().equals("GetObject")
+                                && call.key().contains(".zst"))
                         .count())
                 .as("only the requests that have failed are repeated")
                 .isLessThanOrEqualTo(s3.keys("kv/pieces/").size() + 10L);

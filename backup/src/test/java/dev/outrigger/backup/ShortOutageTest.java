@@ -10,13 +10,13 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
-import dev.outrigger.http.Method;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -163,7 +163,8 @@ class ShortOutageTest {
     @Test
     void aVerificationRecordsNoDamageAfterAnOutageOfAnyLength() {
         node.backUp("b1");
-        String job = waitingJob(Operation.READ, "/backups/b1/verify", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}");
+        String job =
+                waitingJob(Operation.READ, "/backups/b1/verify", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}");
         node.clock.advance(Duration.ofMinutes(10));
         node.await(job, "pending");
         outage.end();
@@ -193,7 +194,8 @@ class ShortOutageTest {
         node.tables.allowRehearsals();
         node.backUp("b1");
         TestNode.awaitResponse(node.send(Method.POST, "/backup", at(OTHER, "")));
-        String test = waitingJob(Operation.READ, "/backups/b1/prove", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}");
+        String test =
+                waitingJob(Operation.READ, "/backups/b1/prove", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}");
         CountDownLatch release = new CountDownLatch(1);
         node.store(OTHER).setHook(StoreHooks.blockingReads("shard-", release));
         String restore = jobIdOf(node.post("/restore", at(OTHER, "," + OVERWRITE)));

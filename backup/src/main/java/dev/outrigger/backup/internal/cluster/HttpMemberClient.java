@@ -153,8 +153,12 @@ public final class HttpMemberClient implements MemberClient {
             case "canceled" -> new Failed("was called off there");
             default ->
                 job.optionalObject("progress")
-                        .map(progress ->
-                                new Running(progress.longValue("done_bytes"), progress.optionalLong("total_bytes"), progress.optionalString("phase").filter(TaskControl::isWaiting).isPresent()))
+                        .map(progress -> new Running(
+                                progress.longValue("done_bytes"),
+                                progress.optionalLong("total_bytes"),
+                                progress.optionalString("phase")
+                                        .filter(TaskControl::isWaiting)
+                                        .isPresent()))
                         .orElseGet(Running::new);
         };
     }

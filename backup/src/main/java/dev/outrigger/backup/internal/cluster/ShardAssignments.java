@@ -113,7 +113,10 @@ final class ShardAssignments {
             total += assignment.progress.totalBytes().orElse(0);
             isKnown &= assignment.progress.totalBytes().isPresent();
         }
-        return new MemberClient.Running(done, isKnown ? OptionalLong.of(total) : OptionalLong.empty(), waitingMember().isPresent());
+        return new MemberClient.Running(
+                done,
+                isKnown ? OptionalLong.of(total) : OptionalLong.empty(),
+                waitingMember().isPresent());
     }
 
     private Optional<NodeAddress> waitingMember() {

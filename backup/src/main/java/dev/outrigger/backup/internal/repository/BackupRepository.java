@@ -103,7 +103,12 @@ public final class BackupRepository implements AutoCloseable {
     /** Returns a view of this repository whose requests are repeated during an outage. Only for jobs: a route or a check must not wait. */
     public BackupRepository retrying(Retries retries) {
         return new BackupRepository(
-                location, RetryingStore.of(location, store, retries), signer, encryption, unwrittenMarks, writtenChanges);
+                location,
+                RetryingStore.of(location, store, retries),
+                signer,
+                encryption,
+                unwrittenMarks,
+                writtenChanges);
     }
 
     public boolean isDryRun() {

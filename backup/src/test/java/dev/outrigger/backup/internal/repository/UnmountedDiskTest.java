@@ -71,7 +71,8 @@ class UnmountedDiskTest {
             public void sleep(long more) {
                 nanos += more;
                 try {
-                    while (!events.isEmpty() && events.firstKey() <= Duration.ofNanos(nanos).toSeconds()) {
+                    while (!events.isEmpty()
+                            && events.firstKey() <= Duration.ofNanos(nanos).toSeconds()) {
                         events.pollFirstEntry().getValue().happen();
                     }
                 } catch (IOException e) {

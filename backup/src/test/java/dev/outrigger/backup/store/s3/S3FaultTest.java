@@ -170,9 +170,8 @@ class S3FaultTest {
         direct.replace(NAME, LARGE);
         faulty.close();
         attempts(1);
-        proxy.plan((step, nth) -> step != RequestType.GET || nth > 3
-                ? Fault.NONE
-                : nth == 1 ? Fault.REPLY_BROKEN : Fault.UNAVAILABLE);
+        proxy.plan((step, nth) ->
+                step != RequestType.GET || nth > 3 ? Fault.NONE : nth == 1 ? Fault.REPLY_BROKEN : Fault.UNAVAILABLE);
         Location at = Location.parse("s3://bucket/any");
         BackupRepository repository = new BackupRepository(at, store, ManifestSigner.NONE, Encryption.NONE)
                 .retrying(new Outages(new ManualTicker(Duration.ZERO), Outages.MAX_DURATION).retries(JobControl.NONE));

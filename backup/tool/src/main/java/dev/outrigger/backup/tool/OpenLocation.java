@@ -116,7 +116,10 @@ final class OpenLocation {
         return repository().retrying(invocation.outages().retries(new JobControl() {
             @Override
             public void waiting(String reason) {
-                invocation.err().println((invocation.terminal() ? "\n" : "") + BackupTool.NAME + ": the download waits, and then continues where it is: " + reason);
+                invocation
+                        .err()
+                        .println((invocation.terminal() ? "\n" : "") + BackupTool.NAME
+                                + ": the download waits, and then continues where it is: " + reason);
             }
         }));
     }

@@ -145,7 +145,8 @@ class CommandLineTest extends ToolTestBase {
                 InputStream.nullInputStream(),
                 out,
                 new PrintStream(err, true, UTF_8),
-                false, Run.NO_RETRIES));
+                false,
+                Run.NO_RETRIES));
         return new Run(code, "", err.toString(UTF_8));
     }
 

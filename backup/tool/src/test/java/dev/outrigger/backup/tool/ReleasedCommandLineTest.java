@@ -128,7 +128,14 @@ class ReleasedCommandLineTest extends ToolTestBase {
         closed.close();
         PrintStream err = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
         return BackupTool.run(new Invocation(
-                List.of("list", "backups"), Map.of(), home, InputStream.nullInputStream(), closed, err, false, Run.NO_RETRIES));
+                List.of("list", "backups"),
+                Map.of(),
+                home,
+                InputStream.nullInputStream(),
+                closed,
+                err,
+                false,
+                Run.NO_RETRIES));
     }
 
     /** Runs the tool on the backups as a bucket with Object Lock, which does not return one object. */

@@ -235,7 +235,11 @@ final class RestoreWorkers {
         public void waiting(String reason) {
             waits = true;
             obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
-            LOG.warn("Restore {}: table {} waits, and then continues where it is: {}", key.restore(), key.table(), reason);
+            LOG.warn(
+                    "Restore {}: table {} waits, and then continues where it is: {}",
+                    key.restore(),
+                    key.table(),
+                    reason);
         }
 
         @Override
