@@ -620,9 +620,13 @@ public final class BackupsBuilder {
         return this;
     }
 
-    /** Replaces how stores are opened, for tests. */
+    /**
+     * Replaces how stores are opened, for tests. The failure of such a store ends an attempt at once, like an outage
+     * that has lasted too long, unless {@link #retryFor} is called afterwards.
+     */
     BackupsBuilder opener(Repositories.StoreOpener newOpener) {
         opener = Optional.of(newOpener);
+        retryFor = Duration.ZERO;
         return this;
     }
 

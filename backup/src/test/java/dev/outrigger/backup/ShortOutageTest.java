@@ -10,6 +10,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
@@ -174,6 +176,33 @@ class ShortOutageTest {
                         .object("result")
                         .string("status"))
                 .isEqualTo("fine");
+    }
+
+    @Test
+    void aFileThatNeverReadsIsInDoubtAfterHalfAMinute() {
+        node.backUp("b1");
+        StoreException fault = new StoreFaultException("500 InternalError", OTHER, null);
+        node.store().setHook(StoreHooks.unreadable("shard-0-users-b1.tar.zst", fault));
+        String job = jobIdOf(node.post("/backups/b1/verify", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}"));
+        Outage.awaitWaiting(() -> node.job(job));
+        node.clock.advance(Duration.ofSeconds(30));
+
+        assertThat(node.await(job, "completed").object("result").string("status"))
+                .isEqualTo("damaged");
+    }
+
+    @Test
+    void aShorterMaxWaitShortensTheWaitInPlace() throws Exception {
+        node.close();
+        node.install(
+                        new TestSidecar(),
+                        builder -> builder.retryFor(Outages.MAX_DURATION).maxWait(Duration.ofMinutes(1)))
+                .sidecar
+                .start();
+        String job = waitingBackup();
+        node.clock.advance(Duration.ofMinutes(1));
+
+        node.await(job, "pending");
     }
 
     @Test

@@ -126,7 +126,6 @@ final class TestCluster implements AutoCloseable {
                     .root("s3://bucket")
                     .clock(clock)
                     .nanoTime(clock)
-                    .retryFor(Duration.ZERO) // as in TestNode
                     .peerClient(TestCluster.this::deliver, Duration.ofMillis(20))
                     .opener(location -> {
                         roots.check(location);

@@ -83,7 +83,6 @@ final class TestNode implements AutoCloseable {
                 .plans(plans)
                 .clock(clock)
                 .nanoTime(clock)
-                .retryFor(Duration.ZERO)
                 .opener(location -> {
                     roots.check(location);
                     return store(location.toString());
