@@ -141,7 +141,7 @@ final class IncrementalKillRounds {
         awaitBackup(id, job);
     }
 
-    /** Deletes a random backup. If later ones use all of its runs, there is nothing to sweep, and another one follows. */
+    /** Deletes a random backup. If later ones use all of its pieces, there is nothing to sweep, and another one follows. */
     private void killDuringSweep() {
         while (true) {
             String id = List.copyOf(backups.keySet()).get(random.nextInt(backups.size()));
@@ -210,7 +210,7 @@ final class IncrementalKillRounds {
         HttpResponse<String> collection =
                 node.process().post("/api/v1/gc", "{\"location\":\"" + location.url() + "\"}");
         awaitCompleted(KillRounds.accepted(collection));
-        assertThat(pieces.notNeededBy(any -> true)).as("pieces of no named run").isEmpty();
+        assertThat(pieces.notNeededBy(any -> true)).as("pieces that no list names").isEmpty();
         assertThat(location.leftovers())
                 .as("other files of no backup")
                 .filteredOn(name -> !BackupLocation.isPiece(name) && !name.matches("pieces(/\\w+-member~.+)?"))

@@ -6,7 +6,6 @@ import dev.outrigger.example.kv.BackupLocation.Listed;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The pieces at a location, read without the code under test. Their names are {@code pieces/{series}~{backup}~{run}-{number}.zst}. */
@@ -27,11 +26,11 @@ record StoredPieces(BackupLocation location) {
                 .map(line -> line.substring(0, line.indexOf(' ')));
     }
 
-    /** Returns the pieces of the runs that none of some backups names. */
+    /** Returns the pieces that none of some backups names. */
     List<String> notNeededBy(Predicate<String> backups) {
-        Set<String> runs = namedBy(backups).stream().map(StoredPieces::run).collect(Collectors.toSet());
+        Set<String> named = Set.copyOf(namedBy(backups));
         return location.pieces().stream()
-                .filter(piece -> !runs.contains(run(piece)))
+                .filter(piece -> !named.contains(piece))
                 .toList();
     }
 
@@ -49,9 +48,5 @@ record StoredPieces(BackupLocation location) {
     /** Returns the id of the backup that has written a piece, without a suffix. */
     static String writer(String piece) {
         return piece.split("~", -1)[1];
-    }
-
-    private static String run(String piece) {
-        return piece.substring(0, piece.lastIndexOf('-'));
     }
 }
