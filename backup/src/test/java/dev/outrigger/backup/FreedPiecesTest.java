@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FreedPiecesTest {
 
     private final AtomicInteger listsRead = new AtomicInteger();
+    private String writer = "node-1";
     private TestNode node;
 
     @BeforeEach
@@ -38,7 +39,7 @@ class FreedPiecesTest {
         node = new TestNode(
                 directory,
                 builder ->
-                        builder.policy(BackupPolicy.at(TEST_LOCATION).keepLast(1).incremental(2)));
+                        builder.writer(writer).policy(BackupPolicy.at(TEST_LOCATION).keepLast(1).incremental(2)));
         node.tables.remove(new TableName("users"));
         node.tables.put("orders", Map.of("0/data/log", "a line\n".repeat(160_000)));
         node.start();
@@ -90,6 +91,15 @@ class FreedPiecesTest {
         awaitCleanups();
 
         assertThat(listsRead).hasValue(1);
+    }
+
+    @Test
+    void theCleanupAtStartupReadsNoListOfAnotherWriter() throws Exception {
+        writer = "node-2";
+        node.restart();
+        awaitCleanups();
+
+        assertThat(listsRead).hasValue(0);
     }
 
     private void awaitCleanups() {
