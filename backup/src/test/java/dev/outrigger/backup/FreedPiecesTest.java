@@ -38,8 +38,8 @@ class FreedPiecesTest {
     void open(@TempDir Path directory) throws IOException {
         node = new TestNode(
                 directory,
-                builder ->
-                        builder.writer(writer).policy(BackupPolicy.at(TEST_LOCATION).keepLast(1).incremental(2)));
+                builder -> builder.writer(writer)
+                        .policy(BackupPolicy.at(TEST_LOCATION).keepLast(1).incremental(2)));
         node.tables.remove(new TableName("users"));
         node.tables.put("orders", Map.of("0/data/log", "a line\n".repeat(160_000)));
         node.start();

@@ -131,9 +131,10 @@ final class UsedPieces {
         backup.tables().stream()
                 .flatMap(table -> table.shards().stream())
                 .forEach(shard -> work.add(() -> mark(pieces, shard, marks)));
-        List<UnreadList> unread = BackupRepository.requestThreads("sweep", context.parallelShards()).runIo(work).stream()
-                .flatMap(Optional::stream)
-                .toList();
+        List<UnreadList> unread =
+                BackupRepository.requestThreads("sweep", context.parallelShards()).runIo(work).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
         for (UnreadList list : unread) {
             list.shard().pieces().orElseThrow().runs().forEach(run -> wholeRuns.add(run.value()));
         }

@@ -210,7 +210,9 @@ final class IncrementalKillRounds {
         HttpResponse<String> collection =
                 node.process().post("/api/v1/gc", "{\"location\":\"" + location.url() + "\"}");
         awaitCompleted(KillRounds.accepted(collection));
-        assertThat(pieces.notNeededBy(any -> true)).as("pieces that no list names").isEmpty();
+        assertThat(pieces.notNeededBy(any -> true))
+                .as("pieces that no list names")
+                .isEmpty();
         assertThat(location.leftovers())
                 .as("other files of no backup")
                 .filteredOn(name -> !BackupLocation.isPiece(name) && !name.matches("pieces(/\\w+-member~.+)?"))
