@@ -69,8 +69,8 @@ final class ReadPieces implements AutoCloseable {
         if (closed) {
             return true;
         }
-        byte[] digest = sha256.digest(
-                (salt + piece.name() + " " + piece.bytes() + " " + piece.sha256()).getBytes(UTF_8));
+        byte[] digest =
+                sha256.digest((salt + piece.name() + " " + piece.bytes() + " " + piece.sha256()).getBytes(UTF_8));
         try {
             int earlier = claims.getAndUpdate(digest, last -> passed.get(last) ? last : reading);
             return earlier != reading && !passed.get(earlier);

@@ -134,7 +134,11 @@ public final class Verification {
     }
 
     private List<DamagedFile> read(
-            Manifest manifest, List<BackupPart> parts, PartReceiver receiver, boolean doubtIsDamage, Optional<ReadPieces> known)
+            Manifest manifest,
+            List<BackupPart> parts,
+            PartReceiver receiver,
+            boolean doubtIsDamage,
+            Optional<ReadPieces> known)
             throws IOException, RejectedRequestException, BadManifestException {
         List<ManifestShard> shards =
                 parts.stream().flatMap(part -> part.shard().stream()).toList();
@@ -182,7 +186,10 @@ public final class Verification {
     }
 
     private Optional<DamagedFile> verify(
-            BackupPart part, Map<ObjectName, Optional<StoredObject>> stored, PartReceiver receiver, Optional<ReadPieces> known)
+            BackupPart part,
+            Map<ObjectName, Optional<StoredObject>> stored,
+            PartReceiver receiver,
+            Optional<ReadPieces> known)
             throws IOException, InterruptedException {
         control.throwIfStopped();
         Optional<DamagedFile> damage;
@@ -212,7 +219,8 @@ public final class Verification {
         return part.shard().isEmpty() ? verifyMetadata(part, receiver) : verifyShard(part, found, receiver);
     }
 
-    private Optional<DamagedFile> verifyStored(BackupPart part, Optional<StoredObject> found, Optional<ReadPieces> known)
+    private Optional<DamagedFile> verifyStored(
+            BackupPart part, Optional<StoredObject> found, Optional<ReadPieces> known)
             throws IOException, InterruptedException {
         BackupFile file = part.file();
         Optional<DamagedFile> damage = checkSize(file, found);

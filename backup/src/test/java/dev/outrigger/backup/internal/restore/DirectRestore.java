@@ -1,13 +1,13 @@
 package dev.outrigger.backup.internal.restore;
 
+import dev.outrigger.backup.MemoryPlanStore;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;
-import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.MemoryPlanStore;
 import java.util.List;
 import java.util.Map;
 

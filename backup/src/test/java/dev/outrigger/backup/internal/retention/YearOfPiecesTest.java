@@ -12,13 +12,13 @@ import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.internal.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.deletion.BackupExpiration;
-import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.deletion.GarbageCollection;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.restore.DirectRestore;
+import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.verify.Scrub;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
@@ -31,10 +31,10 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.backup.store.ObjectName; 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,7 +110,12 @@ class YearOfPiecesTest {
         double downloaded = traffic.readBytes.get();
 
         List<String> kept = location.listedIds();
-        double distinct = (double) FILE_BYTES * kept.stream().map(numbersByBackup::get).flatMap(List::stream).distinct().count();
+        double distinct = (double) FILE_BYTES
+                * kept.stream()
+                        .map(numbersByBackup::get)
+                        .flatMap(List::stream)
+                        .distinct()
+                        .count();
         double pieces = bytesIn(location.store.pieces());
         double stored = pieces + bytesIn(location.store);
         System.out.printf(
@@ -118,9 +123,19 @@ class YearOfPiecesTest {
                 "series of %d, %d %% a day: %d backups in %d series; distinct %.2f; pieces %.2f (%.2f of distinct);"
                         + " uploaded in 30 days %.2f; verification %.2f (%.2f of stored)%n"
                         + "  requests of the earlier nights: %s%n  of the last night: %s%n  of the verification: %s%n",
-                length, percent, kept.size(), verified.backups() - verified.hashed(), distinct / DATA_BYTES,
-                pieces / DATA_BYTES, pieces / distinct, uploaded / DATA_BYTES * 30 / DAYS, downloaded / DATA_BYTES,
-                downloaded / stored, earlierRequests, lastRequests, traffic.takeRequests());
+                length,
+                percent,
+                kept.size(),
+                verified.backups() - verified.hashed(),
+                distinct / DATA_BYTES,
+                pieces / DATA_BYTES,
+                pieces / distinct,
+                uploaded / DATA_BYTES * 30 / DAYS,
+                downloaded / DATA_BYTES,
+                downloaded / stored,
+                earlierRequests,
+                lastRequests,
+                traffic.takeRequests());
 
         assertThat(verified.backups()).isEqualTo(kept.size()).isGreaterThan(18);
         assertThat(verified.damaged()).isEmpty();
@@ -168,7 +183,8 @@ class YearOfPiecesTest {
                     .run(Optional.empty(), expired, sweeps.routine(repository.location(), context.writer()));
         } else {
             ListReading reading = sweeps.afterBackup(repository.location(), context.writer());
-            new BackupDeletion(context, repository).finish(expired, expiration.newestSeries(), reading, JobControl.NONE);
+            new BackupDeletion(context, repository)
+                    .finish(expired, expiration.newestSeries(), reading, JobControl.NONE);
         }
     }
 

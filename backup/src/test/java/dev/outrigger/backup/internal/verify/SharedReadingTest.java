@@ -162,7 +162,10 @@ class SharedReadingTest {
 
         assertThat(scrub().run().hashed()).isZero();
 
-        assertThat(pieceReads()).hasSize(pathsOf("b1").size() + pathsOf("b2").size() + pathsOf("b3").size());
+        assertThat(pieceReads())
+                .hasSize(pathsOf("b1").size()
+                        + pathsOf("b2").size()
+                        + pathsOf("b3").size());
     }
 
     @Test
