@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class BitRotTest {
 
-    private static final BackupPolicy POLICY = BackupPolicy.at(TEST_LOCATION).keepLast(1).incremental(2);
+    private static final BackupPolicy POLICY =
+            BackupPolicy.at(TEST_LOCATION).keepLast(1).incremental(2);
     private static final TableName ORDERS = new TableName("orders");
     private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000_000_000L);
 
@@ -73,7 +74,8 @@ class BitRotTest {
 
             operator.backUp("b3");
             assertThat(operator.upkeep())
-                    .startsWith("the immutable file 1.segment of table orders, shard 0, has changed on node node-1, as backup b3")
+                    .startsWith(
+                            "the immutable file 1.segment of table orders, shard 0, has changed on node node-1, as backup b3")
                     .contains("Retention keeps backup b2, which has the earlier content");
             node.restart();
             operator.backUp("b4", "b5");
@@ -98,7 +100,8 @@ class BitRotTest {
     @Test
     void theMemberWithTheFileNamesItAtOnceEvenWithoutAPrivateKeyAndAnyMemberRemovesTheRecord() throws Exception {
         try (TestCluster cluster = new TestCluster(
-                directory, builder -> TestKey.encryptingTo(TestKey.OFFLINE).apply(builder).policy(POLICY))) {
+                directory,
+                builder -> TestKey.encryptingTo(TestKey.OFFLINE).apply(builder).policy(POLICY))) {
             TestCluster.Node coordinator = cluster.node("n1");
             TestCluster.Node member = cluster.node("n3");
             member.tables.put("upper", Map.of("2/1.segment", Operator.LARGE));
@@ -115,11 +118,14 @@ class BitRotTest {
             HealthResult report = awaitStatus(member, HealthStatus.UNHEALTHY);
             assertThat(report.message().orElseThrow())
                     .contains("file 1.segment of table upper, shard 2, has changed on node n3", "keeps backup b2");
-            assertThat(awaitStatus(coordinator, HealthStatus.UNHEALTHY).message().orElseThrow())
+            assertThat(awaitStatus(coordinator, HealthStatus.UNHEALTHY)
+                            .message()
+                            .orElseThrow())
                     .contains("an immutable file of table upper, shard 2, has changed on node n3");
 
             String removal = removalIn(report.action().orElseThrow());
-            assertThat(TestNode.responseText(coordinator.send(Method.DELETE, removal, ""))).isEqualTo("204 ");
+            assertThat(TestNode.responseText(coordinator.send(Method.DELETE, removal, "")))
+                    .isEqualTo("204 ");
             awaitStatus(coordinator, HealthStatus.HEALTHY);
             Operator.soon().until(() -> {
                 cluster.clock.advance(Duration.ofMinutes(5));
@@ -131,6 +137,8 @@ class BitRotTest {
     /** Waits for a result that rests on a survey. */
     private static HealthResult awaitStatus(TestCluster.Node node, HealthStatus status) {
         return Operator.soon()
-                .until(() -> upkeep(node.sidecar), result -> result.status() == status && result.details().isEmpty());
+                .until(
+                        () -> upkeep(node.sidecar),
+                        result -> result.status() == status && result.details().isEmpty());
     }
 }

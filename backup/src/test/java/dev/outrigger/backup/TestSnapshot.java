@@ -73,7 +73,8 @@ final class TestSnapshot implements TableSnapshot {
                 try (Stream<Path> found = Files.walk(directory)) {
                     for (Path file : found.filter(Files::isRegularFile).sorted().toList()) {
                         String path = directory.relativize(file).toString();
-                        files.add(path.endsWith(".segment") ? ShardFile.immutable(path, file) : ShardFile.of(path, file));
+                        files.add(
+                                path.endsWith(".segment") ? ShardFile.immutable(path, file) : ShardFile.of(path, file));
                     }
                 }
                 return files;

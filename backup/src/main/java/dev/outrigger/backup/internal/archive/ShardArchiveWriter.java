@@ -181,7 +181,8 @@ public final class ShardArchiveWriter {
     }
 
     /** Writes the files of a group, and returns their checksums. */
-    private Checksums writeFiles(ArchiveOutput archive, FileReader reading, List<ShardFile> group, FileShortcut shortcut)
+    private Checksums writeFiles(
+            ArchiveOutput archive, FileReader reading, List<ShardFile> group, FileShortcut shortcut)
             throws IOException, InterruptedException {
         Checksums checksums = new Checksums(group.size());
         for (int i = 0; i < group.size(); i++) {

@@ -54,7 +54,8 @@ public record RestoreContext(
             priority.throwIfRestoring();
             return rehearsalThrottle.delay(bytes);
         };
-        return new RestoreContext(product, target, plans, stopping, stopping, parallelShards, damageListener, priority, knownFiles);
+        return new RestoreContext(
+                product, target, plans, stopping, stopping, parallelShards, damageListener, priority, knownFiles);
     }
 
     /**

@@ -129,7 +129,8 @@ final class TableSkipping {
                 context.nodeId(),
                 context.clock().instant().truncatedTo(ChronoUnit.MILLIS));
         repository.changes().add(changed, context.random());
-        control.log("the immutable file " + paths.get(0) + (paths.size() > 1 ? ", and " + (paths.size() - 1) + " more," : "")
+        control.log("the immutable file " + paths.get(0)
+                + (paths.size() > 1 ? ", and " + (paths.size() - 1) + " more," : "")
                 + " of table " + finding.table() + ", shard " + finding.shard() + ", has changed since backup "
                 + earlier.clientId() + ". The backup stores what the disk has now. Check the disk");
     }

@@ -50,9 +50,7 @@ public final class KnownFiles {
 
     /** Returns the number of known files. One that is known at two locations counts twice. */
     public long size() {
-        return locations.values().stream()
-                .mapToLong(KnownLocation::size)
-                .sum();
+        return locations.values().stream().mapToLong(KnownLocation::size).sum();
     }
 
     /** Tells whether something happens for the first time in a backup, whose tables and shards are written apart from each other. */

@@ -17,8 +17,8 @@ final class Rotation {
     static final int BACKUPS = 30;
 
     /** The small ones come first among equals, so that they do not wait behind a huge one. */
-    private static final Comparator<Unread> ORDER = Comparator.comparingInt(Unread::backupsLeft)
-            .thenComparingLong(unread -> unread.file().bytes);
+    private static final Comparator<Unread> ORDER =
+            Comparator.comparingInt(Unread::backupsLeft).thenComparingLong(unread -> unread.file().bytes);
 
     /** @param age 1 if the previous backup has read the file */
     record Unread(KnownFile file, int age) {

@@ -145,7 +145,8 @@ public final class ShardPass {
     public void finish(Optional<Sha256> list) {
         synchronized (location) {
             shard.files.values().removeIf(file -> !seen.contains(file) && !unidentifiedPaths.contains(file.pathHash));
-            // The others are read whenever they are identified again. Overdue, they would use up the share of each backup.
+            // The others are read whenever they are identified again. Overdue, they would use up the share of each
+            // backup.
             shard.files.values().stream().filter(file -> !seen.contains(file)).forEach(file -> file.readIn = number);
             shard.backups.count(backup);
             list.ifPresent(hash -> shard.add(new WrittenList(hash, backup, Map.copyOf(firstLines))));

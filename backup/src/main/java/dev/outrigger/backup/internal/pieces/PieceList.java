@@ -77,7 +77,8 @@ public final class PieceList implements Closeable {
 
     /** Leaves all checks to {@link #next}, whose last call compares the hash. Such a list does not know its {@link #size}. */
     static PieceList openUnchecked(ObjectStore store, ManifestShard shard) {
-        return new PieceList(shard, 0, sourceOf(StoredFile.of(store, shard.file().name()), shard.file()));
+        return new PieceList(
+                shard, 0, sourceOf(StoredFile.of(store, shard.file().name()), shard.file()));
     }
 
     private static Source sourceOf(StoredFile stored, BackupFile file) {

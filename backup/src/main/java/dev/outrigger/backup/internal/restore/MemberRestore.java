@@ -364,7 +364,8 @@ public final class MemberRestore {
     }
 
     private void commit(StagedTable staged) throws Exception {
-        // Before the call, which may take effect and still fail. The new files may get the names and inodes of old ones.
+        // Before the call, which may take effect and still fail. The new files may get the names and inodes of old
+        // ones.
         context.knownFiles().forget(staged.table());
         JobPauses.callHost(context.target(), () -> {
             context.target().commit(staged);

@@ -192,7 +192,9 @@ class SkippedFilesTest {
     void aMissingPieceOfASkippableFileStartsANewSeries() throws Exception {
         node.backUp();
         var series = node.manifest().series();
-        node.store.pieces().delete(node.pieces(node.shards().get(0)).get(3).name().file());
+        node.store
+                .pieces()
+                .delete(node.pieces(node.shards().get(0)).get(3).name().file());
         assertThat(node.backUp()).contains("a", "b");
         assertThat(node.manifest().series()).isNotEqualTo(series);
     }
@@ -297,7 +299,8 @@ class SkippedFilesTest {
     private void forAllFiles(Consumer<File> change) {
         for (TableName table : tables.tables()) {
             tables.shards(table)
-                    .forEach(shard -> tables.files(table.value(), shard).values().forEach(change));
+                    .forEach(
+                            shard -> tables.files(table.value(), shard).values().forEach(change));
         }
     }
 
