@@ -358,6 +358,8 @@ public final class MemberRestore {
             commit(staged(plan.get(), table.get(), true));
             control.log("table " + key.table() + " is in place here");
         }
+        // The host of a cluster may have put the table in place when another member called it.
+        context.knownFiles().forget(key.table());
         context.target().drop(key.restore(), key.table());
         plans.update(key.restore(), current -> current.with(key.table(), live -> live.withSwapped(self)));
         metadataCache.remove(key);
