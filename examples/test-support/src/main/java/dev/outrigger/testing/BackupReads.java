@@ -20,24 +20,24 @@ import java.util.stream.Stream;
  */
 public final class BackupReads {
 
-    /** The size of the data to back up, in millions of bytes. */
-    public static final int MEGABYTES = Integer.getInteger("reads.megabytes", 128);
-
-    /** With 30, the mean covers one reading of each unchanged file. */
-    private static final int LATER_BACKUPS = Integer.getInteger("reads.backups", 3);
+    /** RocksDB compacts after four flushes. With 30, the mean also covers one reading of each unchanged file. */
+    private static final int LATER_BACKUPS = Integer.getInteger("reads.backups", 4);
 
     /** A backup remembers only files that are two seconds old. */
     private static final long AGE_MILLIS = 2_100;
 
     private final Path data;
+    private final int megabytes;
     private final List<Long> processes;
 
     /**
      * @param data the directory with the live files
+     * @param megabytes the size of the data, in millions of bytes
      * @param processes the ids of the processes that take part in a backup
      */
-    public BackupReads(Path data, List<Long> processes) {
+    public BackupReads(Path data, int megabytes, List<Long> processes) {
         this.data = data;
+        this.megabytes = megabytes;
         this.processes = List.copyOf(processes);
     }
 
@@ -48,13 +48,18 @@ public final class BackupReads {
         void run(int backup) throws Exception;
     }
 
+    /** Returns the size of the data that the property {@code reads.megabytes} asks for, or else the usual one. */
+    public static int megabytes(int usual) {
+        return Integer.getInteger("reads.megabytes", usual);
+    }
+
     /** Returns the number of the last backup. */
     public static int lastBackup() {
         return LATER_BACKUPS;
     }
 
     /**
-     * Makes the backups, and prints the bytes read as a share of {@link #MEGABYTES}.
+     * Makes the backups, and prints the bytes read as a share of the data.
      *
      * @param write writes all data before the first backup, and about 1 % of it before each later one
      * @return the least share of a later backup. Others can be high because the engine has rewritten its files
@@ -66,14 +71,14 @@ public final class BackupReads {
             awaitAge();
             long before = bytesRead();
             backUp.run(backup);
-            shares[backup] = (bytesRead() - before) / (MEGABYTES * 1e6);
+            shares[backup] = (bytesRead() - before) / (megabytes * 1e6);
         }
         double[] later = Arrays.stream(shares).skip(1).sorted().toArray();
         System.out.printf(
                 Locale.ROOT,
                 "%s, %d MB: the first backup read %.0f%%, and %d later ones %.1f%% on average (median %.1f%%, from %.1f%% to %.1f%%)%n",
                 name,
-                MEGABYTES,
+                megabytes,
                 100 * shares[0],
                 later.length,
                 100 * Arrays.stream(later).average().orElseThrow(),

@@ -19,8 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class NodeReadsTest {
 
+    private static final int MEGABYTES = BackupReads.megabytes(128);
     private static final int VALUE_BYTES = 10_000;
-    private static final int FIRST_KEYS = BackupReads.MEGABYTES * 1_000_000 / VALUE_BYTES;
+    private static final int FIRST_KEYS = MEGABYTES * 1_000_000 / VALUE_BYTES;
 
     @TempDir
     Path directory;
@@ -34,7 +35,7 @@ class NodeReadsTest {
         try (NodeProcess node = NodeProcess.start(
                         directory, "--backup-root=" + root, "--backup-minutes=1d", "--backup-incremental=100");
                 RespPipe resp = new RespPipe(node.respPort())) {
-            double share = new BackupReads(directory.resolve("data"), List.of(node.pid()))
+            double share = new BackupReads(directory.resolve("data"), MEGABYTES, List.of(node.pid()))
                     .measure(
                             "kv-node",
                             backup -> addKeys(resp, backup == 0 ? FIRST_KEYS : FIRST_KEYS / 100),

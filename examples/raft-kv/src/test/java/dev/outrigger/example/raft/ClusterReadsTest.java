@@ -21,10 +21,15 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class ClusterReadsTest {
 
+    private static final int MEGABYTES = BackupReads.megabytes(24);
+
+    /** The keys are in few shards, so that little data makes files of 1 MiB. Smaller ones are always read. */
+    private static final int HASH_TAGS = 4;
+
     /** LZ4 does not compress random Base64. */
     private static final int VALUE_CHARACTERS = 50_000;
 
-    private static final int FIRST_KEYS = BackupReads.MEGABYTES * 1_000_000 / VALUE_CHARACTERS;
+    private static final int FIRST_KEYS = MEGABYTES * 1_000_000 / VALUE_CHARACTERS;
 
     @TempDir
     private Path directory;
@@ -40,7 +45,7 @@ class ClusterReadsTest {
                 directory, "--backup-root=" + root, "--backup-minutes=1d", "--backup-incremental=100")) {
             cluster = started;
             client = new BackupClient(cluster, root.toString());
-            double share = new BackupReads(directory.resolve("data"), cluster.pids())
+            double share = new BackupReads(directory.resolve("data"), MEGABYTES, cluster.pids())
                     .measure(
                             "raft-kv",
                             backup -> addKeys(backup == 0 ? FIRST_KEYS : FIRST_KEYS / 100),
@@ -52,7 +57,7 @@ class ClusterReadsTest {
 
             try (RespConnection resp = new RespConnection(cluster.resp("n2"))) {
                 for (int key = 0; key < keys; key++) {
-                    assertThat(resp.ask("GET key-" + key)).isEqualTo(value(key));
+                    assertThat(resp.ask("GET " + key(key))).isEqualTo(value(key));
                 }
             }
             assertThat(share).isLessThan(0.5);
@@ -62,7 +67,7 @@ class ClusterReadsTest {
     private void addKeys(int count) throws IOException {
         try (RespConnection resp = new RespConnection(cluster.resp("n1"))) {
             for (int end = keys + count; keys < end; keys++) {
-                String command = "SET key-" + keys + " " + value(keys);
+                String command = "SET " + key(keys) + " " + value(keys);
                 await().pollInSameThread().pollDelay(Duration.ZERO).until(() -> resp.ask(command), "+OK"::equals);
             }
         }
@@ -72,6 +77,10 @@ class ClusterReadsTest {
         assertThat(client.awaitEnd("n1", job).string("state"))
                 .as(() -> client.record("n1", job))
                 .isEqualTo("completed");
+    }
+
+    private static String key(int number) {
+        return "{" + number % HASH_TAGS + "}" + number;
     }
 
     private static String value(int key) {

@@ -19,8 +19,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledOnOs(OS.LINUX)
 class RecipeReadsTest {
 
+    private static final int MEGABYTES = BackupReads.megabytes(64);
+
     /** A record has 1,000 bytes. */
-    private static final int FIRST_RECORDS = BackupReads.MEGABYTES * 1_000;
+    private static final int FIRST_RECORDS = MEGABYTES * 1_000;
 
     /** Only files of 1 MiB or more are skipped, and a commit of Lucene or a flush of RocksDB ends a file. */
     private static final int TRANSACTION_RECORDS = 4_000;
@@ -56,7 +58,7 @@ class RecipeReadsTest {
     private double readShare(Engine engine) throws Exception {
         BusyStore store = new BusyStore(engine, directory.resolve("data"));
         BackupReads reads = new BackupReads(
-                directory.resolve("data"), List.of(ProcessHandle.current().pid()));
+                directory.resolve("data"), MEGABYTES, List.of(ProcessHandle.current().pid()));
         try (EngineNode node = EngineNode.start(engine.recipe(store), directory)) {
             store.open();
             try {
