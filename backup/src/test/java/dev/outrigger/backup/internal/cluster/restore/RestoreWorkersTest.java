@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.cluster.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.cluster.restore.RestoreWorkers.Kind;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
@@ -22,7 +23,8 @@ class RestoreWorkersTest {
             }
             task.run();
         };
-        RestoreWorkers workers = new RestoreWorkers(executor, executor, InstantSource.system(), bytes -> {});
+        RestoreWorkers workers =
+                new RestoreWorkers(executor, executor, InstantSource.system(), bytes -> {}, JobControl::retries);
         Staging key = new Staging(new RestoreId("r1"), new TableName("orders"));
 
         workers.start(key, Kind.STAGE, control -> {});
