@@ -373,8 +373,9 @@ public record BackupPolicy(
 
     /**
      * Makes the backups of this policy's retention rule incremental, which saves space and transfer if little data
-     * changes between them. Each backup still reads all data, but stores only the pieces that have changed. Any backup
-     * can be deleted, and all others can still be restored.
+     * changes between them. Each backup stores only the pieces that have changed. It reads all data to find them,
+     * except for files that the host has declared {@linkplain ShardFile#immutable immutable}. Any backup can be
+     * deleted, and all others can still be restored.
      *
      * <p>Default: every backup is a full backup.
      *
