@@ -73,7 +73,8 @@ final class MemberRehearsal {
                     TableDescription.NONE,
                     led.stream().map(MemberRehearsal::result).toList(),
                     List.copyOf(notLed),
-                    opened);
+                    opened,
+                    0);
         } catch (JobStoppedException e) {
             if (e.reason() != JobStoppedException.Reason.RESTORING) {
                 throw e;
