@@ -1,5 +1,7 @@
 package dev.outrigger.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
@@ -26,7 +28,16 @@ final class Outage implements Hook {
 
     /** Waits until a job says that it waits in place, and returns it. */
     static JsonObject awaitWaiting(Supplier<JsonObject> job) {
-        return Awaitility.await().until(job::get, Outage::isWaiting);
+        JsonObject found = Awaitility.await().until(job::get, now -> isWaiting(now) || hasLeftItsAttempt(now));
+        assertThat(found.string("state"))
+                .as("%s", found.optionalString("last_error"))
+                .isEqualTo("running");
+        return found;
+    }
+
+    private static boolean hasLeftItsAttempt(JsonObject job) {
+        return job.optionalString("finished_at").isPresent()
+                || job.optionalString("last_error").isPresent();
     }
 
     static boolean isWaiting(JsonObject job) {
