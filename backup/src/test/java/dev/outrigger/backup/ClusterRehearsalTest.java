@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
@@ -34,10 +36,12 @@ class ClusterRehearsalTest {
     private TestCluster cluster;
     private final CountDownLatch release = new CountDownLatch(1);
     private final AtomicBoolean busy = new AtomicBoolean();
+    private volatile Throttle slow = Throttle.NONE;
 
     @BeforeEach
     void backUp() throws Exception {
-        cluster = new TestCluster(directory, builder -> builder.throttle(Throttle.unless(busy::get)));
+        Throttle throttle = Throttle.unless(busy::get).and(bytes -> slow.delay(bytes));
+        cluster = new TestCluster(directory, builder -> builder.throttle(throttle));
         cluster.nodes.values().forEach(node -> node.tables.allowRehearsals());
         assertThat(cluster.node("n1").post("/backup", backupRequest("b1"))).startsWith("200 ");
     }
@@ -72,6 +76,20 @@ class ClusterRehearsalTest {
         assertThatNothingIsLeft();
         assertThat(cluster.node("n3").get("/backups?location=" + TestCluster.TEST_LOCATION))
                 .contains("\"proven_by\":\"restore\"");
+    }
+
+    /** Otherwise a test restore at a low rate would look as if it hung. */
+    @Test
+    void theProgressMovesBeforeAMemberHasEnded() {
+        Set<Thread> begun = ConcurrentHashMap.newKeySet();
+        slow = Throttle.unless(() -> !begun.add(Thread.currentThread()));
+
+        String job = prove();
+
+        Awaitility.await()
+                .until(() -> cluster.node("n1").job(job).object("progress").longValue("done_bytes") > 0);
+        assertThat(cluster.node("n1").job(job).object("progress").longValue("done_shards"))
+                .isZero();
     }
 
     private void assertThatPartsAreBelowTheirJobs() {

@@ -35,6 +35,9 @@ final class ClusterRehearsal implements ShardAssignments.Work {
     /** Whether the hosts of all members can open shards beside the live ones. */
     private boolean opened = true;
 
+    private long finishedBytes;
+    private long reportedBytes;
+
     /** @param restores of the cluster, which rehearsals give way to */
     ClusterRehearsal(
             MemberClient members,
@@ -93,10 +96,19 @@ final class ClusterRehearsal implements ShardAssignments.Work {
             throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
         }
         for (ShardBackupResult.WrittenShard shard : result.shards()) {
-            control.transferred(shard.entry().rawBytes());
+            finishedBytes += shard.entry().rawBytes();
             control.shardDone();
         }
         opened &= result.opened();
         return true;
+    }
+
+    @Override
+    public void progress(MemberClient.Running others) {
+        long done = finishedBytes + others.doneBytes();
+        if (done > reportedBytes) {
+            control.transferred(done - reportedBytes);
+            reportedBytes = done;
+        }
     }
 }

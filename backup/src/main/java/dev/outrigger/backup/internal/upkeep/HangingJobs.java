@@ -19,12 +19,11 @@ final class HangingJobs {
 
     private Map<Position, Long> reachedAt = Map.of(); // guarded by this
 
-    private record Position(TaskId job, long attempt, String phase, long bytes, long shards) {
+    /** While a job repeats the work of an earlier attempt, only its estimate changes. */
+    private record Position(TaskId job, long attempt, TaskProgress progress) {
 
         static Position of(Task job) {
-            TaskProgress progress = job.progress();
-            return new Position(
-                    job.id(), job.fencingToken(), progress.phase(), progress.doneBytes(), progress.doneShards());
+            return new Position(job.id(), job.fencingToken(), job.progress());
         }
     }
 

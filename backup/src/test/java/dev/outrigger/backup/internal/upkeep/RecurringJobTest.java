@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,10 @@ class RecurringJobTest {
     }
 
     private static Task job(int day, MaintenanceRequest request, TaskState state) {
+        return job(day, request, state, TaskProgress.NONE);
+    }
+
+    private static Task job(int day, MaintenanceRequest request, TaskState state, TaskProgress progress) {
         return new Task(
                 new TaskId("00000000000" + day + "-0000-0000000000000000"),
                 1,
@@ -49,7 +54,7 @@ class RecurringJobTest {
                 1,
                 Optional.of(new TaskLease("worker", day(day))).filter(any -> state == TaskState.RUNNING),
                 false,
-                TaskProgress.NONE,
+                progress,
                 Optional.empty(),
                 Optional.of("no space"),
                 TaskResult.none(),
@@ -92,6 +97,20 @@ class RecurringJobTest {
         assertThat(hanging.find(List.of(DAILY), first, 0)).isEmpty();
         assertThat(hanging.find(List.of(DAILY), second, day)).isEmpty();
         assertThat(hanging.find(List.of(DAILY), second, 2 * day)).hasSize(1);
+    }
+
+    /** Its counts stay at those of the earlier attempt until it has caught up, which takes days at a low rate. */
+    @Test
+    void aJobThatReadsAgainAfterARestartDoesNotHang() {
+        HangingJobs hanging = new HangingJobs();
+        Duration day = Duration.ofDays(1);
+
+        for (int days = 0; days < 3; days++) {
+            TaskProgress progress = TaskProgress.NONE.remainingSeconds(OptionalLong.of((5 - days) * day.toSeconds()));
+            List<Task> jobs = List.of(job(1, SCHEDULED, TaskState.RUNNING, progress));
+
+            assertThat(hanging.find(List.of(DAILY), jobs, days * day.toNanos())).isEmpty();
+        }
     }
 
     @Test
