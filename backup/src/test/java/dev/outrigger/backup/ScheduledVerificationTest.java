@@ -93,12 +93,43 @@ class ScheduledVerificationTest {
         assertThat(stored).containsExactly("b2", "b1");
     }
 
+    @Test
+    void aJobThatAnOperatorRetriesTakesOverNoResultFromBeforeItsFailure() {
+        List<String> stored = new CopyOnWriteArrayList<>();
+        AtomicBoolean refuses = new AtomicBoolean(true);
+        node.store().setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) {
+                if (operation == MemoryStore.Operation.REPLACE && name.contains("-cluster-verified")) {
+                    if (name.startsWith("b1") && refuses.get()) {
+                        throw new IllegalStateException("a fault that lasts");
+                    }
+                    stored.add(name.substring(0, 2));
+                }
+            }
+        });
+        node.advance(DAY);
+        String job = awaitJob("failed").string("id");
+        node.advance(Duration.ofHours(1));
+        refuses.set(false);
+        stored.clear();
+
+        node.post("/jobs/" + job + "/retry", "");
+
+        awaitResult();
+        assertThat(stored).containsExactly("b2", "b1");
+    }
+
     private JsonObject awaitResult() {
+        return awaitJob("completed").object("result");
+    }
+
+    private JsonObject awaitJob(String state) {
         await().until(() -> {
             node.advance(Duration.ofSeconds(10));
             return node.jobs("scrub").stream()
-                    .anyMatch(job -> job.string("state").equals("completed"));
+                    .anyMatch(job -> job.string("state").equals(state));
         });
-        return node.jobs("scrub").get(0).object("result");
+        return node.jobs("scrub").get(0);
     }
 }

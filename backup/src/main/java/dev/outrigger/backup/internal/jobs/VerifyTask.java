@@ -11,8 +11,10 @@ import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Verifies one backup, or all at a location. A damaged backup is a result of the task, not a failure. */
@@ -62,12 +64,7 @@ public final class VerifyTask extends MaintenanceTask {
         List<BackupVerifier.Verified> verified = new ArrayList<>();
         try {
             Scrub scrub = new Scrub(context, repository, verified::add, control);
-            // An attempt that a crash or a restart has ended leaves only its progress.
-            boolean isFirstAttempt =
-                    control.task().waits() == 0 && control.task().progress().doneBytes() == 0;
-            Scrub.Result result = isFirstAttempt
-                    ? scrub.run()
-                    : scrub.resume(control.task().createdAt(), context.clock().instant());
+            Scrub.Result result = runOrResume(scrub);
             summary.recordRead(result.unpackedBytes(), result.unpackTime(), false);
             summary.recordAllVerified(result.damaged(), result.archived());
             return TaskResult.of(json -> {
@@ -81,6 +78,17 @@ public final class VerifyTask extends MaintenanceTask {
                 JobServices.followUp(request.location(), repair);
             }
         }
+    }
+
+    /** The first attempt saves when it began. An operator's retry drops that, since files may have been repaired. */
+    private Scrub.Result runOrResume(Scrub scrub) throws IOException {
+        Instant now = context.clock().instant();
+        Optional<String> began = control.task().saved();
+        if (began.isPresent()) {
+            return scrub.resume(Instant.parse(began.get()), now);
+        }
+        control.save(now.toString());
+        return scrub.run();
     }
 
     private static void warnOfKeys(JsonWriter json, BackupRepository repository) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.jobs.BackupTask;
 import dev.outrigger.backup.internal.jobs.SavedOutcome;
+import dev.outrigger.backup.internal.jobs.VerifyTask;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
@@ -65,6 +66,9 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
     static Optional<String> savedOnRetry(Task job) {
         if (job.type().equals(BackupScheduler.TYPE)) {
             return Optional.of(ofFailedRun(job).map(EndedBackup::asSaved).orElse("{}"));
+        }
+        if (job.type().equals(VerifyTask.TYPE_OF_ALL)) {
+            return Optional.empty(); // It begins anew.
         }
         Optional<EndedBackup> failure = job.type().equals(BackupTask.TYPE) ? ofBackup(job) : Optional.empty();
         return failure.map(EndedBackup::asSaved).or(job::saved);
