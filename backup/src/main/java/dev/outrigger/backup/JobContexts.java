@@ -82,6 +82,7 @@ final class JobContexts {
                 jobStores.toolRestores(),
                 new Outages(
                         backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait()))),
+                settings.bytesPerSecond.isPresent(),
                 settings.nanoTime);
     }
 

@@ -131,6 +131,23 @@ class OperatorRateTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"verify, none, true", "prove, none, true", "verify, 1GB, false", "prove, 1GB, false"})
+    void aJobUnderTheRateSaysNothingAboutTheTimeOfARestore(
+            String job, String rate, boolean isEstimated, @TempDir Path directory) throws Exception {
+        settings = Map.of("backup-bytes-per-second", rate);
+        try (TestNode node = node(directory)) {
+            node.tables.put("orders", Map.of("0/log", "x".repeat(10_000)));
+            node.tables.allowRehearsals();
+            node.start().backUp("b1");
+            node.await(jobIdOf(node.post("/backups/b1/" + job, AT)), "completed");
+
+            String dryRun = node.post("/restore?dry_run=files", backupRequest("b1", "\"restore_mode\":\"overwrite\""));
+
+            assertThat(dryRun).containsPattern("\"estimated_seconds\":" + (isEstimated ? "\\d" : "null"));
+        }
+    }
+
     private TestNode node(Path directory) throws Exception {
         return new TestNode(directory, builder -> builder.throttle(counting).settings(Settings.of(settings)));
     }

@@ -20,6 +20,7 @@ import java.util.function.LongSupplier;
 /**
  * What all jobs of a node, and the requests for them, work with.
  *
+ * @param hasRate whether the operator has set a rate. Then the speed of other jobs says nothing about that of a restore
  * @param nanoTime measures how long something takes, whatever the clock shows
  */
 public record JobServices(
@@ -33,6 +34,7 @@ public record JobServices(
         Replacement replacement,
         ToolRestores toolRestores,
         Outages outages,
+        boolean hasRate,
         LongSupplier nanoTime) {
 
     private static final Log LOG = Log.of("outrigger.backup");

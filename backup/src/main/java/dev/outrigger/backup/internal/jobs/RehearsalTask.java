@@ -182,7 +182,9 @@ public final class RehearsalTask extends MaintenanceTask {
         }
         summary.recordVerified(VerificationResult.of(backup.id(), backup.token(), 0, List.of()));
         summary.recordRehearsal(proven);
-        control.recordRate(summary, true);
+        if (!services.hasRate()) {
+            control.recordRate(summary, true);
+        }
         return result(backup, BY_RESTORE, compared);
     }
 

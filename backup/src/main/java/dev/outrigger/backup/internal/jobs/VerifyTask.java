@@ -47,7 +47,7 @@ public final class VerifyTask extends MaintenanceTask {
         verifier.announceTotal(List.of(backup));
         BackupVerifier.Verified verified = verifier.verify(backup);
         record(verified);
-        if (verified.result().decrypted()) { // Otherwise it has unpacked nothing.
+        if (verified.result().decrypted() && !services.hasRate()) { // Otherwise a restore has another speed.
             control.recordRate(summary, false);
         }
         if (verified.newDamage()) {
@@ -65,7 +65,9 @@ public final class VerifyTask extends MaintenanceTask {
         try {
             Scrub scrub = new Scrub(context, repository, verified::add, control);
             Scrub.Result result = runOrResume(scrub);
-            summary.recordRead(result.unpackedBytes(), result.unpackTime(), false);
+            if (!services.hasRate()) {
+                summary.recordRead(result.unpackedBytes(), result.unpackTime(), false);
+            }
             summary.recordAllVerified(result.damaged(), result.archived());
             return TaskResult.of(json -> {
                 write(json, result);
