@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -41,6 +42,7 @@ public final class AssignedShardBackup {
     private final BackupRepository repository;
     private final JobControl control;
     private final LongAdder readBytes = new LongAdder();
+    private final List<String> explanations = new CopyOnWriteArrayList<>();
     private final ReusableShards earlier;
     private final LockFence fence;
     private final SeriesBases.Cache bases;
@@ -105,7 +107,8 @@ public final class AssignedShardBackup {
         Set<Integer> notLed = new TreeSet<>(request.shards());
         led.forEach(shard -> notLed.remove(shard.description().id()));
         archive(led, takenAt);
-        return new ShardBackupResult(snapshot.description(), written(), List.copyOf(notLed), true, readBytes.sum());
+        return new ShardBackupResult(
+                snapshot.description(), written(), List.copyOf(notLed), true, readBytes.sum(), explanations);
     }
 
     /** Returns how much disk space the snapshot uses beside the table. A thread that the job waits for may call this too. */
@@ -138,6 +141,11 @@ public final class AssignedShardBackup {
         Optional<SeriesBases> series = bases.get(repository, request.token(), request.series(), context.nodeId());
         new ShardBackup(context, repository, new WrittenObjects(), control, request.createdAt(), readBytes::add)
                 .writeAll(request.table(), missing, request.names(), series, new ShardBackup.Listener() {
+                    @Override
+                    public void explained(String line) {
+                        explanations.add(line);
+                    }
+
                     @Override
                     public void beforeCommit(ObjectName name) throws Exception {
                         fence.requireLocked();

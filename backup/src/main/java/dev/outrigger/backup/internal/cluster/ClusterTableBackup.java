@@ -174,6 +174,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
     @Override
     public boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException {
         attempt.snapshots().addRead(result.readBytes());
+        result.explanations().forEach(attempt.control()::log);
         List<Optional<StoredObject>> found = backup.find(
                 result.shards().stream().map(shard -> shard.stored().name()).toList());
         for (int i = 0; i < found.size(); i++) {

@@ -74,7 +74,8 @@ final class MemberRehearsal {
                     led.stream().map(MemberRehearsal::result).toList(),
                     List.copyOf(notLed),
                     opened,
-                    0);
+                    0,
+                    List.of());
         } catch (JobStoppedException e) {
             if (e.reason() != JobStoppedException.Reason.RESTORING) {
                 throw e;

@@ -22,18 +22,25 @@ import java.util.Optional;
  * @param notLed the ids of the shards that the member does not lead; other members have to write them
  * @param opened false if the shards were rehearsed, but the host cannot open them beside the live ones
  * @param readBytes what the member has read of the host's files for this request
+ * @param explanations why the member has read shards in full, as lines for the log of the coordinator's job
  */
 public record ShardBackupResult(
-        TableDescription table, List<WrittenShard> shards, List<Integer> notLed, boolean opened, long readBytes) {
+        TableDescription table,
+        List<WrittenShard> shards,
+        List<Integer> notLed,
+        boolean opened,
+        long readBytes,
+        List<String> explanations) {
 
     public ShardBackupResult {
         shards = List.copyOf(shards);
         notLed = List.copyOf(notLed);
+        explanations = List.copyOf(explanations);
     }
 
     /** Creates a result for which none of the host's files was read. */
     public ShardBackupResult(TableDescription table, List<WrittenShard> shards, List<Integer> notLed) {
-        this(table, shards, notLed, true, 0);
+        this(table, shards, notLed, true, 0, List.of());
     }
 
     public void writeTo(JsonWriter json) {
@@ -46,7 +53,8 @@ public record ShardBackupResult(
                 .objects("shards", shards, ShardBackupResult::write)
                 .numbers("not_led", notLed)
                 .field("opened", opened)
-                .field("read_bytes", readBytes);
+                .field("read_bytes", readBytes)
+                .strings("explanations", explanations);
     }
 
     private static void write(JsonWriter json, WrittenShard shard) {
@@ -90,7 +98,8 @@ public record ShardBackupResult(
                     json.optionalLong("read_bytes")
                             .orElseGet(() -> shards.stream()
                                     .mapToLong(shard -> shard.entry().rawBytes())
-                                    .sum()));
+                                    .sum()),
+                    json.optionalStrings("explanations").orElse(List.of()));
         } catch (JsonFormatException | ArithmeticException | DateTimeException e) {
             throw new IllegalArgumentException("report: " + e.getMessage(), e);
         }

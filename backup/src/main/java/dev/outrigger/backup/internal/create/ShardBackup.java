@@ -54,6 +54,9 @@ public final class ShardBackup {
     @FunctionalInterface
     public interface Listener {
 
+        /** Receives a line that the job's log has got about why a shard is read in full. There is at most one for each reason. */
+        default void explained(String line) {}
+
         /** Called when an archive is complete. Throws if it must not be committed. */
         default void beforeCommit(ObjectName name) throws Exception {}
 
@@ -97,7 +100,8 @@ public final class ShardBackup {
             Listener listener)
             throws Exception {
         control.remaining(shards.stream().mapToLong(ListedShard::bytes).sum(), shards.size());
-        TableSkipping skipping = new TableSkipping(context, repository, control, table, names.id(), bases.isPresent());
+        TableSkipping skipping = new TableSkipping(
+                context, repository, control, listener::explained, table, names.id(), bases.isPresent());
         skipping.begin();
         ShardArchiveWriter writer = new ShardArchiveWriter(
                 shards.size() > 1 ? context.compression().withWorkers(0) : context.compression(),

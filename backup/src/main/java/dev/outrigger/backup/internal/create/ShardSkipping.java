@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.disk.FileIdentity;
 import dev.outrigger.backup.internal.disk.ImmutableFile;
-import dev.outrigger.backup.internal.disk.OpenFileSurvey;
 import dev.outrigger.backup.internal.known.ShardPass;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.pieces.PieceWriter;
@@ -28,7 +27,6 @@ final class ShardSkipping implements FileShortcut {
     private final JobControl control;
     private final Optional<PieceWriter> run;
     private final Optional<Sha256> base;
-    private final OpenFileSurvey survey = new OpenFileSurvey();
 
     /** Null while the shard is unknown and has shown no immutable file, so that other hosts need no memory. */
     private @Nullable ShardPass pass;
@@ -36,7 +34,7 @@ final class ShardSkipping implements FileShortcut {
     /** The identified file that is being read. */
     private @Nullable Reading reading;
 
-    /** Why the large files so far were read. */
+    /** Why the large or immutable files so far were read. */
     private @Nullable FullRead whyRead;
 
     private boolean hasSkipped;
@@ -66,7 +64,7 @@ final class ShardSkipping implements FileShortcut {
     @Override
     public OptionalInt trySkip(ShardFile file) throws IOException {
         if (!PieceWriter.hasOwnPieces(file.bytes(), maxPieceBytes)) {
-            return OptionalInt.empty();
+            return file.opener() instanceof ImmutableFile ? read(FullRead.TOO_SMALL) : OptionalInt.empty();
         }
         if (!(file.opener() instanceof ImmutableFile immutable)) {
             pass(false).ifPresent(known -> known.readUnidentified(file.path()));
@@ -85,7 +83,8 @@ final class ShardSkipping implements FileShortcut {
         Optional<ShardPass.InBase> inBase = known.get().find(identity.get());
         Optional<FullRead> obstacle = tryCopy(file, known.get(), inBase);
         if (obstacle.isPresent()) {
-            reading = new Reading(immutable, identity.get(), immutable.isAtRest(identity.get(), survey), firstLine);
+            boolean isAtRest = immutable.isAtRest(identity.get(), table.survey);
+            reading = new Reading(immutable, identity.get(), isAtRest, firstLine);
             return read(obstacle.get());
         }
         known.get().skipped(inBase.orElseThrow(), file.path(), firstLine);
@@ -121,7 +120,7 @@ final class ShardSkipping implements FileShortcut {
             return Optional.of(base.isEmpty() ? FullRead.NO_BASE : FullRead.UNKNOWN_BASE);
         }
         if (inBase.isEmpty()) {
-            return Optional.of(survey.isKnown() ? FullRead.UNKNOWN_FILES : FullRead.UNKNOWN_WRITERS);
+            return Optional.of(table.survey.isKnown() ? FullRead.UNKNOWN_FILES : FullRead.UNKNOWN_WRITERS);
         }
         if (table.hasChanged()) {
             return Optional.of(FullRead.CHANGE_RECORD);
@@ -173,8 +172,8 @@ final class ShardSkipping implements FileShortcut {
     void finish(String hash) throws IOException, InterruptedException {
         pass(false).ifPresent(known -> known.finish(run.map(any -> new Sha256(hash))));
         table.recordDifferences();
-        // Without a base nobody expects anything else of a host that declares nothing.
-        if (whyRead != null && !hasSkipped && (whyRead != FullRead.NOT_DECLARED || base.isPresent())) {
+        // Without a base nobody expects anything else of a host that declares no large file.
+        if (whyRead != null && !hasSkipped && (whyRead.compareTo(FullRead.NOT_DECLARED) > 0 || base.isPresent())) {
             table.log(shard, whyRead);
         }
     }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.create;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.disk.OpenFileSurvey;
 import dev.outrigger.backup.internal.known.Differences.Finding;
 import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.known.KnownLocation;
@@ -21,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What the {@link ShardSkipping} of all shards of one table share in one attempt. Safe for use by many threads. */
@@ -28,9 +30,13 @@ final class TableSkipping {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
+    /** Shared, since a look takes time for each descriptor of the process. */
+    final OpenFileSurvey survey = new OpenFileSurvey();
+
     private final BackupContext context;
     private final BackupRepository repository;
     private final JobControl control;
+    private final Consumer<String> explanations;
     private final TableName table;
     private final BackupId backup;
     private final KnownFiles files;
@@ -41,16 +47,19 @@ final class TableSkipping {
     /** Null until a file could be skipped, so that other tables cost no request. Guarded by this. */
     private @Nullable Boolean hadRecord;
 
+    /** @param explanations receives the lines that the job's log gets about why a shard is read in full */
     TableSkipping(
             BackupContext context,
             BackupRepository repository,
             JobControl control,
+            Consumer<String> explanations,
             TableName table,
             BackupId backup,
             boolean isIncremental) {
         this.context = context;
         this.repository = repository;
         this.control = control;
+        this.explanations = explanations;
         this.table = table;
         this.backup = backup;
         this.files = context.knownFiles();
@@ -107,7 +116,10 @@ final class TableSkipping {
     }
 
     void foundDifference() {
-        hasFoundDifference = true;
+        if (!hasFoundDifference) {
+            hasFoundDifference = true;
+            files.doubtElsewhere(known.orElseThrow(), table);
+        }
     }
 
     /** Returns when each difference that this process has found at the location has a record there. */
@@ -161,8 +173,10 @@ final class TableSkipping {
     /** Says why a shard is read in full, unless the backup has given this reason before. */
     void log(int shard, FullRead why) {
         if (files.isFirst(repository.location(), backup, why.name())) {
-            control.log("reads every file of table " + table + ", shard " + shard + ", since " + why.reason
-                    + ". Further shards with this reason are not named");
+            String line = "reads every file of table " + table + ", shard " + shard + ", since " + why.reason
+                    + ". Further shards with this reason are not named";
+            control.log(line);
+            explanations.accept(line);
         }
     }
 }

@@ -16,7 +16,7 @@ final class KnownFile {
     /** The CRC32C of the content. */
     final int checksum;
 
-    /** Of the last path. */
+    /** Of its first path in the last backup. It has several if the shard has hard links to it. */
     int pathHash;
 
     /** The {@linkplain BackupCount number} of the shard's backup that has read the file last. */
@@ -24,6 +24,9 @@ final class KnownFile {
 
     /** Whether the {@link Rotation} has chosen the file. */
     boolean isDue;
+
+    /** Whether it must be read before it is skipped again, whichever backup is the base. */
+    boolean isInDoubt;
 
     /** The last backup that has read or skipped this content. It may have failed. */
     BackupId storedIn;

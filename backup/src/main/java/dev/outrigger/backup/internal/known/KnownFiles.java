@@ -48,6 +48,14 @@ public final class KnownFiles {
         locations.values().forEach(location -> location.forget(table));
     }
 
+    /**
+     * Has a table read once at all locations except the one at which a difference was found. They have no record of it, and would go on
+     * storing the old content.
+     */
+    public void doubtElsewhere(KnownLocation found, TableName table) {
+        locations.values().stream().filter(location -> !location.equals(found)).forEach(other -> other.doubt(table));
+    }
+
     /** Returns the number of known files. One that is known at two locations counts twice. */
     public long size() {
         return locations.values().stream().mapToLong(KnownLocation::size).sum();

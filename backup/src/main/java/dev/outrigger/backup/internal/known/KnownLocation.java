@@ -99,6 +99,11 @@ public final class KnownLocation {
         tables.remove(table);
     }
 
+    synchronized void doubt(TableName table) {
+        shards().filter(shard -> shard.table.equals(table))
+                .forEach(shard -> shard.files.values().forEach(file -> file.isInDoubt = true));
+    }
+
     synchronized long size() {
         return shards().mapToLong(shard -> shard.files.size()).sum();
     }

@@ -36,7 +36,7 @@ public final class ShardPass {
         private InBase(KnownFile file, int firstLine) {
             this.file = file;
             this.firstLine = firstLine;
-            this.isDue = file.isDue;
+            this.isDue = file.isDue || file.isInDoubt;
         }
 
         /** Returns the CRC32C of the content. */
@@ -111,6 +111,7 @@ public final class ShardPass {
                 same.ifPresent(old -> file.committedIn = old.committedIn);
                 file.readIn = number;
                 file.isDue = false;
+                file.isInDoubt = false;
                 stored(file, path);
                 shard.files.put(key, file);
                 if (wasAtRest) {
@@ -127,9 +128,10 @@ public final class ShardPass {
     }
 
     private void stored(KnownFile file, String path) {
-        file.pathHash = path.hashCode();
+        if (seen.add(file)) {
+            file.pathHash = path.hashCode();
+        }
         file.storedIn = backup;
-        seen.add(file);
     }
 
     /** Keeps the checksum of a file that could not be identified this time, perhaps because the snapshot has copied it. */
@@ -145,9 +147,12 @@ public final class ShardPass {
     public void finish(Optional<Sha256> list) {
         synchronized (location) {
             shard.files.values().removeIf(file -> !seen.contains(file) && !unidentifiedPaths.contains(file.pathHash));
-            // The others are read whenever they are identified again. Overdue, they would use up the share of each
-            // backup.
-            shard.files.values().stream().filter(file -> !seen.contains(file)).forEach(file -> file.readIn = number);
+            for (KnownFile file : shard.files.values()) {
+                if (!seen.contains(file)) {
+                    file.isInDoubt = true;
+                    file.readIn = number; // Overdue, it would use up the share of each backup.
+                }
+            }
             shard.backups.count(backup);
             list.ifPresent(hash -> shard.add(new WrittenList(hash, backup, Map.copyOf(firstLines))));
         }

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.create.ImmutableTables.File;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.ChangedFiles;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import java.io.IOException;
@@ -159,6 +160,41 @@ class ChangedImmutableFileTest {
         a.isDeclared = true;
         node.backUp();
         assertThat(node.records()).containsExactly(changed("b1", "b3", "a"));
+    }
+
+    @Test
+    void aFileThatAnAbortedBackupHasReadFromACopyIsComparedNext() throws Exception {
+        a.rot();
+        a.isDeclared = false;
+        abortAtCommit();
+        a.isDeclared = true;
+        assertThat(node.backUp()).contains("a");
+        assertThat(node.records()).containsExactly(changed("b1", "b3", "a"));
+    }
+
+    @Test
+    void aDifferenceAtOneLocationHasTheTableReadOnceAtTheOthers(@TempDir Path directory) throws Exception {
+        SkippingNode second = new SkippingNode(tables, directory);
+        second.location = Location.parse("s3://second");
+        second.known = node.known;
+        second.backUp();
+        a.rot();
+        node.seriesLength = 1;
+        node.backUp();
+
+        assertThat(second.backUp()).containsExactly("a", "b");
+        assertThat(second.records()).containsExactly(changed("b1", "b2", "a"));
+        second.removeRecords();
+        assertThat(second.backUp()).isEmpty();
+    }
+
+    @Test
+    void bitRotInTheEndsOfAFileWithTwoNamesIsReported() throws Exception {
+        tables.files("t", 0).put("link", a);
+        node.backUp();
+        a.content[0]++;
+        node.backUp();
+        assertThat(node.records()).containsExactly(changed("b2", "b3", "a"));
     }
 
     @Test

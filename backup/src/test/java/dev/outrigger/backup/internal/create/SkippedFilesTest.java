@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.create;
 
 import static dev.outrigger.backup.internal.create.SkippingNode.PIECE_BYTES;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -266,8 +267,10 @@ class SkippedFilesTest {
         assertThat(node.known.size()).isEqualTo(1);
     }
 
-    @Test
-    void theJobGivesEachReasonForReadingEverythingOnce() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theJobGivesEachReasonForReadingEverythingOnceAlsoForAMember(boolean isMember) throws Exception {
+        node.isMember = isMember;
         tables.add("t", 1, "c", 600);
         tables.add("u", 0, "d", 600);
         node.backUp();
@@ -289,6 +292,30 @@ class SkippedFilesTest {
         node.backUp();
         forAllFiles(file -> file.isDeclared = false);
         requireReason(FullRead.NOT_DECLARED);
+    }
+
+    @Test
+    void theJobSaysThatAllDeclaredFilesAreTooSmall() throws Exception {
+        forAllFiles(file -> file.content = new byte[PIECE_BYTES / 4 - 1]);
+        node.backUp();
+        assertThat(node.backUp()).containsExactly("a", "b");
+        assertThat(node.reasons()).singleElement().asString().contains("smaller than 1 MiB");
+    }
+
+    @Test
+    void theTarIsTheSameWithSeveralGroupsOfFiles() throws Exception {
+        for (int i = 0; i < 1_500; i++) {
+            tables.add(i + ("/" + "x".repeat(200)).repeat(2), i % 10 == 0 ? 600 : 1);
+        }
+        SkippingNode reading = new SkippingNode(tables, spool);
+        for (int backup = 0; backup < 2; backup++) {
+            tables.add("0-new-" + backup, 600);
+            reading.restart();
+            assertThat(reading.backUp().size() - node.backUp().size()).isGreaterThanOrEqualTo(140 * backup);
+        }
+        byte[] tar = node.tar(node.shards().get(0));
+        assertThat(new String(tar, ISO_8859_1).contains("__outrigger_files__.json")).isTrue();
+        assertThat(tar).isEqualTo(reading.tar(reading.shards().get(0)));
     }
 
     private void requireReason(FullRead why) throws Exception {

@@ -15,12 +15,13 @@ import dev.outrigger.backup.internal.cluster.MemberClient;
 import dev.outrigger.backup.internal.cluster.ReusableShards;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.ReuseLimit;
+import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.ChangeRecordName;
@@ -31,6 +32,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ChangedFiles;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
@@ -64,6 +66,7 @@ final class SkippingNode {
     /** Sees the requests of backups, and not those of the test. */
     MemoryStore.Hook hook = new MemoryStore.Hook() {};
 
+    Location location = TestRepository.MEMORY;
     KnownFiles known = new KnownFiles();
     ReuseLimit reuseLimit = new ReuseLimit();
     Throttle throttle = Throttle.NONE;
@@ -76,6 +79,9 @@ final class SkippingNode {
 
     /** That of the last attempt. */
     RecordingControl control = new RecordingControl();
+
+    /** That of the last attempt's coordinator, if the node is a member. */
+    RecordingControl coordinator = new RecordingControl();
 
     private final Path spool;
     private final Random names = new Random(1);
@@ -91,7 +97,11 @@ final class SkippingNode {
     }
 
     BackupRepository repository() {
-        return TestRepository.repository(store);
+        return repository(store);
+    }
+
+    private BackupRepository repository(MemoryStore client) {
+        return new BackupRepository(location, client, ManifestSigner.NONE, Encryption.NONE);
     }
 
     /** Completes the next backup, checks that it has what the disk has, and returns the paths that it has read. */
@@ -110,14 +120,15 @@ final class SkippingNode {
     /** Returns another attempt at the last backup. */
     BackupAttempt again(RecordingControl newControl, String... only) {
         control = newControl;
+        coordinator = new RecordingControl();
         tables.clearOpened();
         MemoryStore client = store.newClient();
         client.setHook(hook);
-        BackupRepository repository = TestRepository.repository(client);
+        BackupRepository repository = repository(client);
         BackupContext context = context();
         BackupRequest request = new BackupRequest(
                 last(),
-                TestRepository.MEMORY,
+                location,
                 List.of(only).stream().map(TableName::new).toList(),
                 "token-" + backups,
                 Instant.EPOCH.plusSeconds(backups),
@@ -131,7 +142,7 @@ final class SkippingNode {
                 repository,
                 new StoreCapabilities(true, true),
                 "job-" + backups,
-                isMember ? JobControl.NONE : control);
+                isMember ? coordinator : control);
     }
 
     BackupContext context() {
@@ -209,7 +220,7 @@ final class SkippingNode {
 
     /** Returns the lines of the last attempt's log that say why it has read everything. */
     List<String> reasons() {
-        return control.messages().stream()
+        return (isMember ? coordinator : control).messages().stream()
                 .filter(line -> line.startsWith("reads every file"))
                 .toList();
     }
