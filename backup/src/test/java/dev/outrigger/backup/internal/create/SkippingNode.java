@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.cluster.LastLock;
 import dev.outrigger.backup.internal.cluster.MemberClient;
 import dev.outrigger.backup.internal.cluster.ReusableShards;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
+import dev.outrigger.backup.internal.cluster.ShardBackupResult;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.ReuseLimit;
@@ -37,6 +38,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.task.TaskResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -274,9 +276,11 @@ final class SkippingNode {
         @Override
         public Progress poll(NodeAddress member, ShardBackupRequest request, String job) {
             try {
-                return new Done(new AssignedShardBackup(
+                ShardBackupResult result = new AssignedShardBackup(
                                 process, request, repository, control, ReusableShards.of(List.of()), lastLock)
-                        .run());
+                        .run();
+                return new Done(ShardBackupResult.parse(
+                        TaskResult.of(result::writeTo).object().orElseThrow(), request));
             } catch (Exception e) {
                 return new Failed(e.toString());
             }
