@@ -4,10 +4,14 @@ import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
+import dev.outrigger.http.Response;
+import dev.outrigger.http.Route;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -104,16 +108,7 @@ class BitRotTest {
                 builder -> TestKey.encryptingTo(TestKey.OFFLINE).apply(builder).policy(POLICY))) {
             TestCluster.Node coordinator = cluster.node("n1");
             TestCluster.Node member = cluster.node("n3");
-            member.tables.put("upper", Map.of("2/1.segment", Operator.LARGE));
-            Files.setLastModifiedTime(segment(directory.resolve("n3")), LONG_AGO);
-            for (String id : new String[] {"b1", "b2", "b3"}) {
-                if (id.equals("b3")) {
-                    awaitStatus(member, HealthStatus.HEALTHY);
-                    rot(segment(directory.resolve("n3")));
-                }
-                assertThat(coordinator.post("/backup", TestNode.backupRequest(id, "\"rule\":\"default\"")))
-                        .contains("\"status\":\"completed\"");
-            }
+            findRot(coordinator, member);
 
             HealthResult report = awaitStatus(member, HealthStatus.UNHEALTHY);
             assertThat(report.message().orElseThrow())
@@ -131,6 +126,56 @@ class BitRotTest {
                 cluster.clock.advance(Duration.ofMinutes(5));
                 return upkeep(member.sidecar).status() == HealthStatus.HEALTHY;
             });
+        }
+    }
+
+    @Test
+    void theRecordOfAMemberWithAnotherWriterKeepsTheBackupOfTheCoordinator() throws Exception {
+        try (TestCluster cluster = new TestCluster(directory, builder -> builder.policy(POLICY))) {
+            TestCluster.Node coordinator = cluster.node("n1");
+            TestCluster.Node member = cluster.node("n3");
+            member.close();
+            member.start(builder -> builder.plans(cluster.plans)
+                    .writer("other")
+                    .cluster(member, PeerAccess.of(PeerCredentials.none())));
+            findRot(coordinator, member);
+
+            assertThat(awaitStatus(coordinator, HealthStatus.UNHEALTHY)
+                            .message()
+                            .orElseThrow())
+                    .contains("file 1.segment of table upper, shard 2, has changed on node n3", "keeps backup b2");
+        }
+    }
+
+    @Test
+    void theAdviceFollowsTheRoutesIfTheHostHasTheirPaths() throws Exception {
+        try (TestCluster cluster = new TestCluster(directory, builder -> builder.policy(POLICY))) {
+            TestCluster.Node member = cluster.node("n3");
+            member.close();
+            member.hostRoutes = Stream.of("/api/v1/changed-files", "/api/v1/changed-files/{id}")
+                    .map(path -> Route.get(path).handledBy(request -> Response.empty(204)))
+                    .toList();
+            findRot(cluster.node("n1"), member.start());
+
+            String advice = awaitStatus(member, HealthStatus.UNHEALTHY).action().orElseThrow();
+            assertThat(advice)
+                    .contains("GET /api/v1/outrigger/changed-files?", "DELETE /api/v1/outrigger/changed-files/upper?");
+            assertThat(TestNode.responseText(member.send(Method.DELETE, removalIn(advice), "")))
+                    .isEqualTo("204 ");
+        }
+    }
+
+    /** Makes three backups, of which the last finds a changed file on the member. */
+    private void findRot(TestCluster.Node coordinator, TestCluster.Node member) throws IOException {
+        member.tables.put("upper", Map.of("2/1.segment", Operator.LARGE));
+        Files.setLastModifiedTime(segment(directory.resolve(member.name)), LONG_AGO);
+        for (String id : new String[] {"b1", "b2", "b3"}) {
+            if (id.equals("b3")) {
+                awaitStatus(member, HealthStatus.HEALTHY);
+                rot(segment(directory.resolve(member.name)));
+            }
+            assertThat(coordinator.post("/backup", TestNode.backupRequest(id, "\"rule\":\"default\"")))
+                    .contains("\"status\":\"completed\"");
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.ChangeRecordName;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -7,6 +10,8 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -49,8 +54,15 @@ public final class ChangeRecords {
     }
 
     private ChangeRecordName newName(ChangedFiles files, RandomGenerator random) throws IOException {
+        WriterName writer = files.writer();
+        List<IndexEntry> entries = repository.index().entries(writer);
+        if (entries.stream().noneMatch(entry -> entry.id().equals(files.foundBy()))) {
+            // A member may have been given another writer than its coordinator, whose rule would not see the record.
+            writer = findWriter(files.foundBy()).orElse(writer);
+            entries = repository.index().entries(writer);
+        }
         // The backup that has found the change has the new content, even if an earlier attempt of it had the old one.
-        List<IndexEntry> others = repository.index().entries(files.writer()).stream()
+        List<IndexEntry> others = entries.stream()
                 .filter(entry -> !entry.id().equals(files.foundBy()))
                 .toList();
         long earlier = others.stream()
@@ -58,7 +70,17 @@ public final class ChangeRecords {
                 .mapToLong(IndexEntry::sequence)
                 .max()
                 .orElse(0);
-        return ChangeRecordName.create(files.writer(), files.table(), earlier, WriterIndex.next(others), random);
+        return ChangeRecordName.create(writer, files.table(), earlier, WriterIndex.next(others), random);
+    }
+
+    private Optional<WriterName> findWriter(BackupId id) throws IOException {
+        List<String> writers = new ArrayList<>();
+        repository.forEach((file, object) -> {
+            if (file instanceof IndexEntry entry && entry.id().equals(id)) {
+                writers.add(entry.writer());
+            }
+        });
+        return writers.stream().findFirst().map(encoded -> new WriterName(URLDecoder.decode(encoded, UTF_8)));
     }
 
     /** Tells whether a table has a record. Sends one listing, and reads no record. */
