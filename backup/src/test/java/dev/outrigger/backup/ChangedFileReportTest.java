@@ -103,9 +103,10 @@ class ChangedFileReportTest {
                         + " Check the disk and the files of table orders that GET /api/v1" + LIST + " lists."
                         + " If they are damaged, get them back from a replica or an earlier backup."
                         + " If the host has changed them, it must not declare them immutable."
-                        + " Then send DELETE /api/v1/changed-files/orders" + AT + "&version="
+                        + " Then make a new backup, and send DELETE /api/v1/changed-files/orders" + AT + "&version="
                         + firstRecord().string("version")
-                        + ". Until then, each backup reads the whole table";
+                        + ". That lets retention delete the earlier backups, which may have the only sound copy."
+                        + " Until then, each backup reads the whole table";
         assertThat(operator.upkeep()).isEqualTo(report);
         node.restart();
         assertThat(operator.upkeep()).isEqualTo(report);
@@ -190,6 +191,20 @@ class ChangedFileReportTest {
         assertThat(second.optionalString("next")).isEmpty();
 
         for (int table = 0; table < 5; table++) {
+            assertThat(followAdvice()).isEqualTo("204 ");
+        }
+        assertThat(operator.upkeep()).isEmpty();
+    }
+
+    @Test
+    void theAdviceWorksForAnyNameOfATableThatNoBackupHas() throws Exception {
+        start(POLICY);
+        List<String> tables = List.of("..", "a%2Fb", "x?y&z#", "a+b~c", "{table}", "ü".repeat(16));
+        for (String table : tables) {
+            record(table, 0, "data/a");
+        }
+        operator.backUp("b2");
+        for (int i = 0; i < tables.size(); i++) {
             assertThat(followAdvice()).isEqualTo("204 ");
         }
         assertThat(operator.upkeep()).isEmpty();

@@ -103,9 +103,10 @@ final class ChangeStoppages {
         String removal = context.request("DELETE", "/changed-files/{table}").replace("{table}", table.key());
         return "Check the disk and the files of table " + table.name() + " that " + listRequest()
                 + " lists. If they are damaged, get them back from a replica or an earlier backup."
-                + " If the host has changed them, it must not declare them immutable. Then send "
+                + " If the host has changed them, it must not declare them immutable. Then make a new backup, and send "
                 + Repositories.withLocation(removal, repository.location()) + "&version=" + table.version()
-                + ". Until then, each backup reads the whole table";
+                + ". That lets retention delete the earlier backups, which may have the only sound copy."
+                + " Until then, each backup reads the whole table";
     }
 
     private String listRequest() {
