@@ -74,9 +74,9 @@ public final class BackupReads {
             shares[backup] = (bytesRead() - before) / (megabytes * 1e6);
         }
         double[] later = Arrays.stream(shares).skip(1).sorted().toArray();
-        System.out.printf(
+        System.out.println(String.format(
                 Locale.ROOT,
-                "%s, %d MB: the first backup read %.0f%%, and %d later ones %.1f%% on average (median %.1f%%, from %.1f%% to %.1f%%)%n",
+                "%s, %d MB: the first backup read %.0f%%, and %d later ones %.1f%% on average (median %.1f%%, from %.1f%% to %.1f%%)",
                 name,
                 megabytes,
                 100 * shares[0],
@@ -84,7 +84,7 @@ public final class BackupReads {
                 100 * Arrays.stream(later).average().orElseThrow(),
                 100 * (later[later.length / 2] + later[(later.length - 1) / 2]) / 2,
                 100 * later[0],
-                100 * later[later.length - 1]);
+                100 * later[later.length - 1]));
         assertThat(shares[0])
                 .as("the share of the first backup, which is too low if files are mapped instead of read")
                 .isGreaterThan(0.95);
@@ -113,7 +113,8 @@ public final class BackupReads {
 
     private static long bytesRead(long process) {
         try (Stream<String> lines = Files.lines(Path.of("/proc", Long.toString(process), "io"))) {
-            String line = lines.filter(each -> each.startsWith("rchar: ")).findFirst().orElseThrow();
+            String line =
+                    lines.filter(each -> each.startsWith("rchar: ")).findFirst().orElseThrow();
             return Long.parseLong(line.substring("rchar: ".length()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

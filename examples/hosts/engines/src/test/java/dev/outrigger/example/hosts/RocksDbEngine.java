@@ -55,7 +55,10 @@ final class RocksDbEngine implements Engine {
 
     @Override
     public Table open(Path directory) throws RocksDBException {
-        Options options = new Options().setCreateIfMissing(true).setWriteBufferSize(writeBufferBytes).setEnableBlobFiles(hasBlobFiles);
+        Options options = new Options()
+                .setCreateIfMissing(true)
+                .setWriteBufferSize(writeBufferBytes)
+                .setEnableBlobFiles(hasBlobFiles);
         RocksDB database = RocksDB.open(options, directory.toString());
         databases.put(directory, database);
         return new Table() {

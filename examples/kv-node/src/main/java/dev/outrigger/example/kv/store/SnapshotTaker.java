@@ -136,13 +136,15 @@ final class SnapshotTaker {
                         Reason.SHARD_UNAVAILABLE,
                         "shard " + shard.range().first() + " of table " + table.name() + " is unavailable");
             }
-            parts.add(new CapturedShard(shard.range(), table.entry().families().get(place), shard.commitIndex(), shard.fileVerifier()));
+            parts.add(new CapturedShard(
+                    shard.range(), table.entry().families().get(place), shard.commitIndex(), shard.fileVerifier()));
         }
         return parts;
     }
 
     /** Creates the database of a shard, and returns its fingerprint. */
-    private static String extract(TransferDatabase side, CapturedShard part, Path place) throws RocksDBException, IOException {
+    private static String extract(TransferDatabase side, CapturedShard part, Path place)
+            throws RocksDBException, IOException {
         Path database = StoredSnapshot.shardDirectory(place, part.range.first());
         Path exported = place.resolve("export-" + part.range.first());
         Optional<ExportImportFilesMetaData> files = side.exportFamily(part.family, exported);
