@@ -314,7 +314,8 @@ class SkippedFilesTest {
             assertThat(reading.backUp().size() - node.backUp().size()).isGreaterThanOrEqualTo(140 * backup);
         }
         byte[] tar = node.tar(node.shards().get(0));
-        assertThat(new String(tar, ISO_8859_1).contains("__outrigger_files__.json")).isTrue();
+        assertThat(new String(tar, ISO_8859_1).contains("__outrigger_files__.json"))
+                .isTrue();
         assertThat(tar).isEqualTo(reading.tar(reading.shards().get(0)));
     }
 

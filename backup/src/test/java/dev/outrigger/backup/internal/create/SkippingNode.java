@@ -222,9 +222,10 @@ final class SkippingNode {
 
     /** Returns the lines of the last attempt's log that say why it has read everything. */
     List<String> reasons() {
-        return (isMember ? coordinator : control).messages().stream()
-                .filter(line -> line.startsWith("reads every file"))
-                .toList();
+        return (isMember ? coordinator : control)
+                .messages().stream()
+                        .filter(line -> line.startsWith("reads every file"))
+                        .toList();
     }
 
     List<ChangedFiles> records() throws IOException {
