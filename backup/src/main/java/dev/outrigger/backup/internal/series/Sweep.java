@@ -34,7 +34,7 @@ import java.util.function.Predicate;
  *
  * <pre>
  *   list the members ──► read each manifest ──► list the members again ──► read the lists ──► remove the unused pieces of listed members
- *                          │ absent or unreadable: stop   │ a new one: stop   │ unusable: keep its runs whole
+ *                          │ absent or unreadable: stop   │ others: stop      │ unusable: keep its runs whole
  * </pre>
  *
  * <p>It needs neither a lock nor a clock, and may pause anywhere for any time. Each listed member is decided, so it names no further piece. A
@@ -135,11 +135,10 @@ public final class Sweep {
                 stopped.add(member.series());
             }
         }
-        for (SeriesFile.Member member : pieces.members(series)) {
-            if (!listed.contains(member) && stopped.add(member.series())) {
-                logStop(member, "has just begun");
-            }
-        }
+        Set<SeriesFile.Member> listedAgain = pieces.members(series);
+        stopUnlessAmong(listedAgain, listed, "has just begun", stopped);
+        // A listing that lacks a known member, like that of an empty mount point, may lack a new one too.
+        stopUnlessAmong(listed, listedAgain, "has just lost its membership file, or the disk was unmounted", stopped);
         used.choose(reading, stopped);
         series.forEach(each -> keptBytes.put(each, 0L));
         Optional<PieceMarks> part = Optional.of(new PieceMarks(seed, maxBlocks));
@@ -158,6 +157,15 @@ public final class Sweep {
             used.exact().forEach(reading::done);
         }
         removeUnfinished(pieces, series);
+    }
+
+    private void stopUnlessAmong(
+            Set<SeriesFile.Member> members, Set<SeriesFile.Member> others, String reason, Set<SeriesId> stopped) {
+        for (SeriesFile.Member member : members) {
+            if (!others.contains(member) && stopped.add(member.series())) {
+                logStop(member, reason);
+            }
+        }
     }
 
     /** Removes or counts each covered piece. Those of unlisted writers stay. */

@@ -20,7 +20,10 @@ import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.manifest.SigningKey;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.verify.BackupVerifier;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
@@ -219,6 +222,26 @@ class SinglePiecesTest {
         assertThat(location.verify("b3").isFine()).isTrue();
         location.collectGarbage();
         assertThat(stored()).isEqualTo(named("b3"));
+    }
+
+    /** An empty mount point lists no new member either. */
+    @Test
+    void aSecondListingThatLacksTheKnownMembersStopsTheSweep() throws Exception {
+        backUp("b1", "b2");
+        markDeleted("b1");
+        Set<String> before = stored();
+        PieceStore pieces = location.repository(location.store).pieces();
+        SeriesId series = PieceName.parsePath(before.iterator().next()).orElseThrow().series();
+        Step hideMembers = () -> {
+            for (SeriesFile.Member member : pieces.members(List.of(series))) {
+                location.store.pieces().delete(member.file());
+            }
+        };
+
+        sweep(before(Operation.LIST, name -> name.endsWith("-member~"), 2, hideMembers), ListReading.ALWAYS);
+
+        assertThat(stored()).isEqualTo(before);
+        assertThat(control.messages()).singleElement().asString().contains("has just lost its membership file");
     }
 
     @Test
