@@ -380,8 +380,8 @@ public record BackupPolicy(
      * <p>Default: every backup is a full backup.
      *
      * <p>The backups of one series share pieces, and the next series shares nothing with it. One damaged piece can cost
-     * all backups of its series, so keep more than {@code n} backups. {@code BackupsBuilder.open()} logs a warning if
-     * the policy does not.
+     * all backups of its series, so keep backups for longer than a series lasts. {@code BackupsBuilder.open()} logs a
+     * warning if the policy does not.
      *
      * @param n the largest number of backups in a series, 2 to 100
      * @throws IllegalArgumentException if the number is out of range

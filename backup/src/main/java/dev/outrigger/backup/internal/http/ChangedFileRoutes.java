@@ -24,8 +24,8 @@ import java.util.List;
  * them immutable.
  *
  * <pre>
- *   GET    …/changed-files?location=                     200 and a page of records; ?writer, ?cursor
- *   DELETE …/changed-files/{table}?location=&version=    204: rules may delete the earlier backups; ?writer
+ *   GET    …/changed-files?location=                         200 and a page of records; ?writer, ?cursor
+ *   DELETE …/changed-files/{table}?location=&amp;version=    204: rules may delete the earlier backups; ?writer
  * </pre>
  */
 public final class ChangedFileRoutes {
