@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.LegacyDamage;
 import dev.outrigger.backup.internal.jobs.RestoreGate;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
@@ -103,6 +104,7 @@ final class JobContexts {
                         settings.policies::seriesLength,
                         PieceSettings.MAX_PIECE_BYTES,
                         settings.stateDirectory.resolve(JobStores.PARTS)),
-                names);
+                names,
+                new KnownFiles());
     }
 }

@@ -4,7 +4,10 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -26,12 +29,12 @@ final class MappingProcess implements AutoCloseable {
     }
 
     public static void main(String[] arguments) throws IOException {
-        try (FileChannel channel = FileChannel.open(Path.of(arguments[0]), READ, WRITE)) {
+        try (FileChannel channel = FileChannel.open(Path.of(arguments[0]), READ, WRITE);
+                OutputStream answers = new FileOutputStream(FileDescriptor.out)) {
             MappedByteBuffer mapping = channel.map(FileChannel.MapMode.READ_WRITE, Long.parseLong(arguments[1]), 1);
             for (int value = System.in.read(); value >= 0; value = System.in.read()) {
                 mapping.put(0, (byte) value);
-                System.out.write(value);
-                System.out.flush();
+                answers.write(value);
             }
         }
     }

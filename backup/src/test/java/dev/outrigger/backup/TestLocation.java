@@ -17,6 +17,7 @@ import dev.outrigger.backup.internal.deletion.GarbageCollection;
 import dev.outrigger.backup.internal.deletion.GcResult;
 import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.encryption.Encryption;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -172,7 +173,8 @@ public final class TestLocation {
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
                 pieces,
-                LibraryNames::unchanged);
+                LibraryNames::unchanged,
+                new KnownFiles());
     }
 
     /** Collects garbage, while some jobs are running. */

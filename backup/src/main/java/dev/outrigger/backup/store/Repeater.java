@@ -17,7 +17,11 @@ public interface Repeater {
     @FunctionalInterface
     interface Request<T> {
 
-        /** @param again whether it has failed before. It may have taken effect all the same */
+        /**
+         * Sends the request once.
+         *
+         * @param again whether it has failed before. It may have taken effect all the same
+         */
         T send(boolean again) throws IOException;
     }
 

@@ -186,8 +186,11 @@ class ImmutableFilesTest {
         try (TableSnapshot snapshot = snapshot(kind);
                 FileChannel channel = FileChannel.open(file, READ, WRITE)) {
             MappedByteBuffer mapping = channel.map(FileChannel.MapMode.READ_WRITE, 0, 3);
-            assertThat(only(snapshot).identity()).isEmpty();
-            Reference.reachabilityFence(mapping);
+            try {
+                assertThat(only(snapshot).identity()).isEmpty();
+            } finally {
+                Reference.reachabilityFence(mapping);
+            }
         }
     }
 

@@ -54,38 +54,6 @@ public record BackupContext(
         }
     }
 
-    /** Creates the context of a new process, which knows no file. */
-    public BackupContext(
-            String nodeId,
-            WriterName writer,
-            String bootId,
-            Product product,
-            BackupSource source,
-            Throttle throttle,
-            int parallelShards,
-            Compression compression,
-            InstantSource clock,
-            Ticker ticker,
-            RandomGenerator random,
-            PieceSettings pieces,
-            Supplier<LibraryNames> names) {
-        this(
-                nodeId,
-                writer,
-                bootId,
-                product,
-                source,
-                throttle,
-                parallelShards,
-                compression,
-                clock,
-                ticker,
-                random,
-                pieces,
-                names,
-                new KnownFiles());
-    }
-
     /** Returns a request for a message, with the prefix of the admin API before its path. */
     public String request(String method, String path) {
         return names.get().adminRequest(method, path);

@@ -218,7 +218,11 @@ public final class BackupDeletion {
         return finish(ids, series, ListReading.ALWAYS, control);
     }
 
-    /** @param reading tells where single pieces are removed now */
+    /**
+     * Removes the files of deleted backups, and the pieces that only they have used.
+     *
+     * @param reading tells where single pieces are removed now
+     */
     public GcResult finish(List<BackupId> ids, Optional<SeriesId> series, ListReading reading, JobControl control)
             throws IOException {
         RemovalReport report = new RemovalReport(context, repository, control, reading);

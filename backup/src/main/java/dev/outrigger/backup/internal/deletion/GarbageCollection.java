@@ -124,7 +124,11 @@ public final class GarbageCollection {
         return run(givenUp, expired, ListReading.ALWAYS);
     }
 
-    /** @param reading tells where single pieces are removed now */
+    /**
+     * Runs the cleanup.
+     *
+     * @param reading tells where single pieces are removed now
+     */
     public GcResult run(Optional<BackupId> givenUp, Collection<BackupId> expired, ListReading reading)
             throws IOException {
         return new Run(givenUp, Set.copyOf(expired), reading).result();

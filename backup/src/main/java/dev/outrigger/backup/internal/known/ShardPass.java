@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.known;
 
 import dev.outrigger.backup.internal.disk.FileIdentity;
-import dev.outrigger.backup.internal.known.KnownShard.Key;
 import dev.outrigger.backup.internal.known.KnownShard.WrittenList;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -71,7 +70,7 @@ public final class ShardPass {
     /** Returns the file with an identity, if it was at rest when it was read, and the base has that content. */
     public Optional<InBase> find(FileIdentity identity) {
         synchronized (location) {
-            KnownFile file = shard.files.get(Key.of(identity));
+            KnownFile file = shard.files.get(KnownShard.Key.of(identity));
             if (file == null || file.endsHash != identity.endsHash()) {
                 return Optional.empty();
             }
@@ -79,7 +78,11 @@ public final class ShardPass {
         }
     }
 
-    /** @param firstLine of the file in the new list */
+    /**
+     * Notes that the new list has the lines of a file from the base.
+     *
+     * @param firstLine of the file in the new list
+     */
     public void skipped(InBase skipped, String path, int firstLine) {
         synchronized (location) {
             stored(skipped.file, path);
@@ -97,7 +100,7 @@ public final class ShardPass {
      */
     public boolean read(FileIdentity identity, String path, int checksum, boolean wasAtRest, int firstLine) {
         synchronized (location) {
-            Key key = Key.of(identity);
+            KnownShard.Key key = KnownShard.Key.of(identity);
             // With other ends and another name, it is a new file that has got a free inode, and whose time was set.
             Optional<KnownFile> known = Optional.ofNullable(shard.files.remove(key))
                     .filter(file -> file.endsHash == identity.endsHash() || file.pathHash == path.hashCode());

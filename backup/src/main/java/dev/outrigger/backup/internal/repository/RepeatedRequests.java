@@ -86,7 +86,7 @@ final class RepeatedRequests implements Repeater {
             throw e;
         }
         boolean isSuspect = fileMayFail && failure.mayConcernOneObject();
-        if (isSuspect && storeAnswers() ? tries.awaitFile(failure) : tries.awaitStore(failure)) {
+        if ((isSuspect && storeAnswers()) ? tries.awaitFile(failure) : tries.awaitStore(failure)) {
             return;
         }
         // Readers record doubt about a file for some kinds of failure. An outage must not look like one of those.

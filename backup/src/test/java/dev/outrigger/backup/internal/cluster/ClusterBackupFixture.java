@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
@@ -94,7 +95,8 @@ final class ClusterBackupFixture {
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
                 new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
-                LibraryNames::unchanged);
+                LibraryNames::unchanged,
+                new KnownFiles());
     }
 
     /** Returns the context of a member that still assumes that it leads the requested shards. */

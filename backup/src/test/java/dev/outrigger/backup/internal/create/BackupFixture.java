@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -94,7 +95,8 @@ final class BackupFixture {
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
                 PieceSettings.NONE,
-                LibraryNames::unchanged);
+                LibraryNames::unchanged,
+                new KnownFiles());
     }
 
     /** Creates an attempt of a new process. */

@@ -242,7 +242,7 @@ class ChangedImmutableFileTest {
     private void abortAtCommit() {
         RecordingControl cancels = new RecordingControl() {
             @Override
-            public void phase(String name, long bytes, int shards) {
+            public synchronized void phase(String name, long bytes, int shards) {
                 if (name.equals("committing")) {
                     throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
                 }

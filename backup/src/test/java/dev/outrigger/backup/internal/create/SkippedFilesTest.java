@@ -207,7 +207,7 @@ class SkippedFilesTest {
             tables.add("0-new-" + i, 3_000);
             RecordingControl cancelsAtCommit = new RecordingControl() {
                 @Override
-                public void phase(String name, long bytes, int shards) {
+                public synchronized void phase(String name, long bytes, int shards) {
                     if (name.equals("committing")) {
                         throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
                     }

@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.disk.FileIdentity;
 import dev.outrigger.backup.internal.disk.ImmutableFile;
 import dev.outrigger.backup.internal.disk.OpenFileSurvey;
 import dev.outrigger.backup.internal.encryption.Encryption;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -108,13 +109,17 @@ class TerabytesTest {
                     usual.ticker(),
                     usual.random(),
                     new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool")),
-                    usual.names());
+                    usual.names(),
+                    new KnownFiles());
         }
 
         public static void main(String[] arguments) throws Exception {
             byte[][] buffersOfRealPieces = new byte[512][64 << 10];
-            new Node(Path.of(arguments[0])).backUpTwice();
-            Reference.reachabilityFence(buffersOfRealPieces);
+            try {
+                new Node(Path.of(arguments[0])).backUpTwice();
+            } finally {
+                Reference.reachabilityFence(buffersOfRealPieces);
+            }
         }
 
         private void backUpTwice() throws Exception {

@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -116,7 +117,8 @@ final class TinyTables {
                 ticker,
                 new Random(boots),
                 PieceSettings.NONE,
-                LibraryNames::unchanged);
+                LibraryNames::unchanged,
+                new KnownFiles());
     }
 
     BackupAttempt attempt(BackupContext process, JobControl control) {

@@ -77,7 +77,7 @@ class OpenFileSurveyTest {
     void theClockOfTheFileSystemDecides() {
         OpenFileSurvey survey = new OpenFileSurvey(PROCESS, clock);
         assertThat(survey.isAtRest(identity, Duration.ofMinutes(-59))).isTrue();
-        assertThat(survey.isAtRest(identity, Duration.ofMinutes(-60))).isFalse();
+        assertThat(survey.isAtRest(identity, Duration.ofHours(-1))).isFalse();
     }
 
     @Test
@@ -108,8 +108,11 @@ class OpenFileSurveyTest {
             try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
                 mapping = channel.map(mode, 0, 3);
             }
-            assertThat(isAtRest()).as("%s", mode).isEqualTo(mode != MapMode.READ_WRITE);
-            Reference.reachabilityFence(mapping);
+            try {
+                assertThat(isAtRest()).as("%s", mode).isEqualTo(!mode.equals(MapMode.READ_WRITE));
+            } finally {
+                Reference.reachabilityFence(mapping);
+            }
         }
     }
 

@@ -43,8 +43,8 @@ class RetryingStoreTest {
     private static final ObjectName MANIFEST = new BackupNames(new BackupId("b1")).manifest();
     private static final ObjectName FILE = new ObjectName("file");
     private static final byte[] CONTENT = "content".getBytes(UTF_8);
-    private static final StoreException SILENT = new StoreException(StoreException.Kind.WAIT, "no answer");
-    private static final StoreException FAULT = new StoreFaultException("500 InternalError", LOCATION, null);
+    private final StoreException silent = new StoreException(StoreException.Kind.WAIT, "no answer");
+    private final StoreException fault = new StoreFaultException("500 InternalError", LOCATION, null);
     private static final Duration FOR_EVER = Duration.ofDays(1_000);
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
 
@@ -112,7 +112,7 @@ class RetryingStoreTest {
             @Override
             public void after(Operation operation, String name) throws IOException {
                 if (operation == lost && !done.getAndSet(true)) {
-                    throw SILENT;
+                    throw silent;
                 }
             }
         });
@@ -125,43 +125,43 @@ class RetryingStoreTest {
     @Test
     void eachOutageGetsTenMinutesAndIsReportedOnce() throws IOException {
         for (int outage = 0; outage < 3; outage++) {
-            failAll(TEN_MINUTES, SILENT);
+            failAll(TEN_MINUTES, silent);
             putPiece("piece-" + outage);
         }
 
         assertThat(now()).isEqualTo(TEN_MINUTES.multipliedBy(3));
-        assertThat(reports).hasSize(6).startsWith(SILENT.describe(), "resumed", SILENT.describe());
+        assertThat(reports).hasSize(6).startsWith(silent.describe(), "resumed", silent.describe());
     }
 
     @Test
     void aLongOutageCostsTenMinutesForAllFilesAndAttempts() {
-        failAll(FOR_EVER, SILENT);
+        failAll(FOR_EVER, silent);
         for (int attempt = 0; attempt < 3; attempt++) {
             for (int file = 0; file < 100; file++) {
                 ObjectName name = new ObjectName("file-" + attempt + "-" + file);
-                assertThatThrownBy(() -> store.status(name)).isSameAs(SILENT);
+                assertThatThrownBy(() -> store.status(name)).isSameAs(silent);
             }
             beginAttempt();
         }
 
         assertThat(now()).isEqualTo(TEN_MINUTES);
-        assertThat(reports).containsExactly(SILENT.describe(), "resumed");
+        assertThat(reports).containsExactly(silent.describe(), "resumed");
     }
 
     @Test
     void writesThatFailWhileReadsWorkGetTheTimeOnceUntilOneSucceeds() throws IOException {
-        fail(FOR_EVER, FAULT, (operation, name) -> operation == Operation.CREATE);
+        fail(FOR_EVER, fault, (operation, name) -> operation == Operation.CREATE);
         for (int attempt = 0; attempt < 3; attempt++) {
             beginAttempt();
             store.read(MANIFEST, 100);
-            assertThatThrownBy(() -> putPiece("piece")).isSameAs(FAULT);
+            assertThatThrownBy(() -> putPiece("piece")).isSameAs(fault);
         }
         assertThat(now()).isEqualTo(TEN_MINUTES);
 
         beginAttempt();
-        failAll(Duration.ZERO, SILENT);
+        failAll(Duration.ZERO, silent);
         putPiece("first");
-        failAll(Duration.ofMinutes(9), SILENT);
+        failAll(Duration.ofMinutes(9), silent);
         assertThat(putPiece("second").bytes()).isEqualTo(CONTENT.length);
     }
 
@@ -169,15 +169,15 @@ class RetryingStoreTest {
     void aRequestThatFailsLaterHasOnlyTheRestOfTheTime() throws IOException {
         try (Retries.Tries otherThread = retries.begin(LOCATION, "other")) {
             while (now().toMinutes() < 6) {
-                assertThat(otherThread.awaitStore(SILENT)).isTrue();
+                assertThat(otherThread.awaitStore(silent)).isTrue();
             }
-            failAll(FOR_EVER, SILENT);
+            failAll(FOR_EVER, silent);
 
-            assertThatThrownBy(() -> store.stat(FILE)).isSameAs(SILENT);
-            assertThat(otherThread.awaitStore(SILENT)).isFalse();
+            assertThatThrownBy(() -> store.stat(FILE)).isSameAs(silent);
+            assertThat(otherThread.awaitStore(silent)).isFalse();
         }
         assertThat(now()).isEqualTo(TEN_MINUTES);
-        assertThat(reports).containsExactly(SILENT.describe(), "resumed");
+        assertThat(reports).containsExactly(silent.describe(), "resumed");
     }
 
     @Test
@@ -193,8 +193,8 @@ class RetryingStoreTest {
             assertThatThrownBy(() -> putPiece("piece")).isSameAs(failure);
             assertThatThrownBy(() -> store.read(FILE)).isSameAs(failure);
         }
-        failAll(FOR_EVER, SILENT);
-        assertThatThrownBy(() -> store.probe("node")).isSameAs(SILENT);
+        failAll(FOR_EVER, silent);
+        assertThatThrownBy(() -> store.probe("node")).isSameAs(silent);
 
         assertThat(now()).isZero();
         assertThat(reports).isEmpty();
@@ -202,11 +202,11 @@ class RetryingStoreTest {
 
     @Test
     void aThousandBadFilesCostHalfAMinuteInAll() {
-        fail(FOR_EVER, FAULT, (operation, name) -> name.startsWith("bad-"));
+        fail(FOR_EVER, fault, (operation, name) -> name.startsWith("bad-"));
         for (int attempt = 0; attempt < 2; attempt++) {
             for (int file = 0; file < 1_000; file++) {
                 ObjectName name = new ObjectName("bad-" + file);
-                assertThatThrownBy(() -> store.read(name)).isSameAs(FAULT);
+                assertThatThrownBy(() -> store.read(name)).isSameAs(fault);
             }
             beginAttempt();
         }
@@ -217,7 +217,7 @@ class RetryingStoreTest {
     @Test
     void aFileThatFailsForSecondsIsRead() throws IOException {
         memory.putIfAbsent(FILE, CONTENT);
-        fail(Duration.ofSeconds(8), FAULT, (operation, name) -> name.equals(FILE.value()));
+        fail(Duration.ofSeconds(8), fault, (operation, name) -> name.equals(FILE.value()));
 
         assertThat(store.read(FILE, 100)).contains(CONTENT);
     }
@@ -225,10 +225,10 @@ class RetryingStoreTest {
     @Test
     void faultsOfAllReadsAreAnOutageAndNeverThoseOfAFile() throws IOException {
         memory.putIfAbsent(FILE, CONTENT);
-        fail(Duration.ofMinutes(9), FAULT, (operation, name) -> operation == Operation.READ);
+        fail(Duration.ofMinutes(9), fault, (operation, name) -> operation == Operation.READ);
         assertThat(store.read(FILE, 100)).contains(CONTENT);
 
-        fail(FOR_EVER, FAULT, (operation, name) -> operation == Operation.READ);
+        fail(FOR_EVER, fault, (operation, name) -> operation == Operation.READ);
         StoreException failure = catchThrowableOfType(StoreException.class, () -> store.read(FILE));
 
         assertThat(failure.isPermanent()).isFalse();
@@ -248,7 +248,7 @@ class RetryingStoreTest {
     @Test
     void whatAnotherWriterHasWrittenMeanwhileIsNotTakenForOnesOwn() throws IOException {
         memory.putIfAbsent(FILE, "another".getBytes(UTF_8));
-        failAll(Duration.ofSeconds(8), SILENT);
+        failAll(Duration.ofSeconds(8), silent);
 
         assertThatThrownBy(() -> store.putIfAbsent(FILE, CONTENT)).isInstanceOf(ObjectExistsException.class);
     }
@@ -256,7 +256,7 @@ class RetryingStoreTest {
     @Test
     void aListIsWrittenAgainWhereverItsWriteFails() throws IOException {
         for (Operation failing : List.of(Operation.CREATE, Operation.WRITE, Operation.COMMIT)) {
-            fail(Duration.ofSeconds(8), SILENT, (operation, name) -> operation == failing);
+            fail(Duration.ofSeconds(8), silent, (operation, name) -> operation == failing);
             writeList("list-" + failing.ordinal());
         }
         loseReply(Operation.COMMIT);
@@ -281,7 +281,7 @@ class RetryingStoreTest {
         store.forEach(object -> {
             seen.add(object.name().value());
             if (seen.size() % 10 == 0) {
-                failAll(Duration.ofMinutes(9), SILENT);
+                failAll(Duration.ofMinutes(9), silent);
             }
         });
 
@@ -300,7 +300,7 @@ class RetryingStoreTest {
                     List<String> order = List.of("a", "b.1", "b.2", "b", "c");
                     for (int i = 0; i < order.size(); i++) {
                         if (i == failing) {
-                            throw SILENT;
+                            throw silent;
                         }
                         visitor.visit(new StoredObject(new ObjectName(order.get(i)), 0, ""));
                     }
@@ -313,17 +313,17 @@ class RetryingStoreTest {
     @Test
     void theFailureOfAVisitorIsNotRepeated() {
         assertThatThrownBy(() -> store.forEach(object -> {
-                    throw SILENT;
+                    throw silent;
                 }))
-                .isSameAs(SILENT);
+                .isSameAs(silent);
         assertThat(now()).isZero();
     }
 
     @Test
     void aCancellationEndsTheWaitAndTakesNoTimeFromOtherJobs() throws IOException {
         canceledAt = Duration.ofSeconds(100);
-        failAll(Duration.ofMinutes(5), SILENT);
-        assertThatThrownBy(() -> store.stat(FILE)).isSameAs(SILENT);
+        failAll(Duration.ofMinutes(5), silent);
+        assertThatThrownBy(() -> store.stat(FILE)).isSameAs(silent);
         assertThat(now()).isEqualTo(canceledAt);
 
         canceledAt = FOR_EVER;
@@ -333,10 +333,10 @@ class RetryingStoreTest {
 
     @Test
     void aConditionIsAskedThroughoutTheWait() {
-        failAll(FOR_EVER, SILENT);
+        failAll(FOR_EVER, silent);
         Retries.Condition condition = retries.onlyWhile(Duration.ofSeconds(10), () -> now().toSeconds() < 95);
         try (condition) {
-            assertThatThrownBy(() -> store.stat(FILE)).isSameAs(SILENT);
+            assertThatThrownBy(() -> store.stat(FILE)).isSameAs(silent);
         }
 
         assertThat(now()).isEqualTo(Duration.ofSeconds(100));

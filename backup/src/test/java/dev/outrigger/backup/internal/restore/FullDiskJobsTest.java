@@ -19,6 +19,7 @@ import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.LocalTableWriter;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.manifest.TableStatus;
@@ -173,7 +174,8 @@ class FullDiskJobsTest {
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
                 PieceSettings.NONE,
-                LibraryNames::unchanged);
+                LibraryNames::unchanged,
+                new KnownFiles());
         BackupRequest request = new BackupRequest(
                 ID, location, wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         return new BackupAttempt(

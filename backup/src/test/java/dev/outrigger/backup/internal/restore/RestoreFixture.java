@@ -19,6 +19,7 @@ import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.LocalTableWriter;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -87,7 +88,8 @@ public final class RestoreFixture {
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
                 PieceSettings.NONE,
-                LibraryNames::unchanged);
+                LibraryNames::unchanged,
+                new KnownFiles());
         BackupRequest request = new BackupRequest(
                 ID,
                 TestRepository.MEMORY,

@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.internal.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.deletion.BackupExpiration;
 import dev.outrigger.backup.internal.deletion.GarbageCollection;
+import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -35,6 +36,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.testing.StressRun;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,11 +120,11 @@ class YearOfPiecesTest {
                         .count();
         double pieces = bytesIn(location.store.pieces());
         double stored = pieces + bytesIn(location.store);
-        System.out.printf(
+        StressRun.print(String.format(
                 Locale.ROOT,
                 "series of %d, %d %% a day: %d backups in %d series; distinct %.2f; pieces %.2f (%.2f of distinct);"
                         + " uploaded in 30 days %.2f; verification %.2f (%.2f of stored)%n"
-                        + "  requests of the earlier nights: %s%n  of the last night: %s%n  of the verification: %s%n",
+                        + "  requests of the earlier nights, which had no cleanup: %s%n  of the last night: %s%n  of the verification: %s",
                 length,
                 percent,
                 kept.size(),
@@ -135,7 +137,7 @@ class YearOfPiecesTest {
                 downloaded / stored,
                 earlierRequests,
                 lastRequests,
-                traffic.takeRequests());
+                traffic.takeRequests()));
 
         assertThat(verified.backups()).isEqualTo(kept.size()).isGreaterThan(18);
         assertThat(verified.damaged()).isEmpty();
@@ -168,7 +170,8 @@ class YearOfPiecesTest {
                 usual.ticker(),
                 usual.random(),
                 new PieceSettings((at, rule) -> seriesLength, FILE_BYTES, directory.resolve("spool")),
-                usual.names());
+                usual.names(),
+                new KnownFiles());
     }
 
     /** @param daily whether the daily cleanup follows, which looks at the whole location and would take most of the test's time */
