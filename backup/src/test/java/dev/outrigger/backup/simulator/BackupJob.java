@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.LocalTableWriter;
+import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -17,6 +18,8 @@ final class BackupJob extends SimulatedJob {
 
     private final BackupRequest request;
     private final Simulation simulation;
+    private boolean cancelsAtCommit;
+    private Boot boot;
     private BackupContext process;
     private BackupSnapshots snapshots;
 
@@ -33,6 +36,11 @@ final class BackupJob extends SimulatedJob {
         return request.id();
     }
 
+    /** Lets a user cancel the job when it has read all files. */
+    void cancelAtCommit() {
+        cancelsAtCommit = true;
+    }
+
     /** Returns the same job on a node with a copy of the volume. */
     BackupJob on(SimulatedNode copy) {
         return new BackupJob(copy, request, simulation);
@@ -45,7 +53,11 @@ final class BackupJob extends SimulatedJob {
         }
         recipients = keys.recipients();
         if (inNewProcess) {
-            process = node.newProcess();
+            // The coordinator of a cluster writes no shard.
+            boot = node.writer.isCluster()
+                    ? node.boot()
+                    : node.boot().forWriting(() -> node.stateOf(id) == WriterState.RUNNING);
+            process = node.newProcess(boot);
             snapshots = new BackupSnapshots();
         }
         BackupAttempt attempt = new BackupAttempt(
@@ -54,19 +66,27 @@ final class BackupJob extends SimulatedJob {
                         ? ClusterTableBackup.writer(new SimulatedMembers(simulation, node))
                         : new LocalTableWriter(),
                 request,
-                keys.repository(store),
+                boot.retrying(keys.repository(store), control()),
                 new StoreCapabilities(true, true),
                 id,
                 control());
         simulation.lostRecipients().guard(this, store).ifPresent(attempt::guardBy);
-        return last ? attempt::abort : () -> attempt.run(snapshots);
+        return last
+                ? attempt::abort
+                : () -> {
+                    simulation.active().writesIn(boot);
+                    attempt.run(snapshots);
+                };
     }
 
     /** The lock may have complete tables now, which a process with other recipients or another policy must not use. */
     @Override
     void begin(String phase) {
         simulation.lostRecipients().writes(this);
-        if (phase.equals("committing")) {
+        if (phase.equals("committing") && cancelsAtCommit) {
+            cancel();
+            control().throwIfStopped();
+        } else if (phase.equals("committing")) {
             simulation.mayKillForOtherSettings();
         }
     }

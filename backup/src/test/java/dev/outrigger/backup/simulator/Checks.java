@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +46,9 @@ final class Checks {
     private final Findings findings;
     private final ContentChecks contents;
     private final CalendarChecks calendar;
+    private final ChangeChecks changedFiles;
+    private final SkipChecks skips;
+    private final VerificationChecks verifications;
     private final List<RestoreJob> restores = new ArrayList<>();
 
     private long changes = -1;
@@ -82,21 +86,25 @@ final class Checks {
         this.store = store;
         this.codec = keys.all().signer().codec();
         this.encryption = new EncryptionChecks(store, keys.use());
-        this.pieces = new PieceChecks(store, damage, encryption);
+        this.pieces = new PieceChecks(store, damage, encryption, coverage);
         this.findings = new Findings(damage, coverage);
         this.series = new SeriesChecks(damage, findings, coverage);
-        this.contents = new ContentChecks(store, pieces);
+        this.changedFiles = new ChangeChecks(store, coverage);
+        this.skips = new SkipChecks(changedFiles, coverage);
+        this.verifications = new VerificationChecks(store, damage, everCommitted, coverage);
+        this.contents = new ContentChecks(store, pieces, skips);
         this.calendar = new CalendarChecks(everCommitted.values(), committedAt, new Losses(), coverage);
     }
 
     /** Returns the hook of a process that begins now, which tells the checks what the process writes. */
-    MemoryStore.Hook watching(MemoryStore.Hook process, NodeKeys keys) {
+    MemoryStore.Hook watching(MemoryStore.Hook hook, SimulatedProcess process, NodeKeys keys) {
         Set<String> ended = new HashSet<>(pieces.markedSeries());
         backups().stream()
                 .filter(backup -> findings.wasDamaged(backup.id()) && !findings.mayHaveRecovered(backup.id()))
                 .forEach(backup -> damage.seriesOf(backup).ifPresent(ended::add));
-        return encryption.watching(
-                pieces.watching(series.watching(damage.unreadable.watching(process), ended), keys), keys);
+        MemoryStore.Hook reading = verifications.watching(damage.unreadable.watching(hook), process, ended);
+        MemoryStore.Hook writing = skips.watching(changedFiles.watching(reading, process), process);
+        return encryption.watching(pieces.watching(series.watching(writing, ended), keys), keys);
     }
 
     Damage damage() {
@@ -119,6 +127,23 @@ final class Checks {
         return contents;
     }
 
+    SkipChecks skips() {
+        return skips;
+    }
+
+    ChangeChecks changedFiles() {
+        return changedFiles;
+    }
+
+    VerificationChecks verifications() {
+        return verifications;
+    }
+
+    /** Returns every backup that was ever committed. */
+    Collection<Manifest> everCommitted() {
+        return everCommitted.values();
+    }
+
     CalendarChecks calendar() {
         return calendar;
     }
@@ -131,6 +156,12 @@ final class Checks {
     List<Manifest> backups() {
         return current.values().stream()
                 .filter(manifest -> manifest.status().isBackup())
+                .toList();
+    }
+
+    List<Manifest> backupsOf(WriterName writer) {
+        return backups().stream()
+                .filter(backup -> backup.origin().orElseThrow().writer().equals(writer))
                 .toList();
     }
 
@@ -275,6 +306,8 @@ final class Checks {
             throw new Violation("a restore takes a good file for damaged", wronglyReported.get());
         }
         pieces.requireRightOperations();
+        changedFiles.requireRightOperations();
+        verifications.requireRightOperations();
         if (store.changes() == changes) {
             return;
         }
@@ -313,8 +346,9 @@ final class Checks {
             pieces.setBackups(backups());
         }
         pieces.requireNeeded();
+        findings.requireStillDamaged(this::exists);
         for (ObjectName file : decided ? files : before.keySet()) {
-            if (files.contains(file) && !objects.containsKey(file)) {
+            if (files.contains(file) && !objects.containsKey(file) && !damage.isChanged(file)) {
                 throw new Violation("a file of a backup is missing", file);
             }
         }

@@ -36,9 +36,9 @@ final class CompleteRestore {
      * Checks that the restored tables are those that were backed up.
      *
      * @param tables that are undamaged in the backup
-     * @param source the tables of the writer
+     * @param source knows what each shard had when it was committed
      */
-    static void check(Manifest backup, List<TableName> tables, SimulatedTables source, BackupRepository repository)
+    static void check(Manifest backup, List<TableName> tables, ContentChecks source, BackupRepository repository)
             throws IOException {
         Path directory = TestFiles.directoryInMemory("simulator");
         try {
@@ -53,7 +53,7 @@ final class CompleteRestore {
     private static void restore(
             Manifest backup,
             List<TableName> tables,
-            SimulatedTables source,
+            ContentChecks source,
             BackupRepository repository,
             TestTables target)
             throws Exception {
@@ -79,11 +79,11 @@ final class CompleteRestore {
         }
     }
 
-    private static void requireContents(Manifest backup, TableName table, SimulatedTables source, TestTables restored)
+    private static void requireContents(Manifest backup, TableName table, ContentChecks source, TestTables restored)
             throws Exception {
         Map<String, String> expected = new TreeMap<>();
         for (ManifestShard shard : backup.table(table).orElseThrow().shards()) {
-            source.snapshotOf(shard).forEach((path, text) -> expected.put("shards/" + shard.id() + "/" + path, text));
+            source.of(shard).forEach((path, text) -> expected.put("shards/" + shard.id() + "/" + path, text));
         }
         Map<String, String> found = new TreeMap<>(restored.contents(table).orElse(Map.of()));
         found.keySet().removeIf(path -> !path.startsWith("shards/"));

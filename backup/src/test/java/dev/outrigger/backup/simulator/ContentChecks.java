@@ -10,21 +10,30 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Checks that each shard of a new backup has exactly the files of its snapshot. Used by one thread at a time. */
+/** Checks that each shard of a new backup has the files of its snapshot. Used by one thread at a time. */
 final class ContentChecks {
 
     private static final int MAX_BYTES = 1 << 20;
 
     private final MemoryStore store;
     private final PieceChecks pieces;
+    private final SkipChecks skips;
     private final Map<WriterName, SimulatedTables> sources = new HashMap<>();
 
-    ContentChecks(MemoryStore store, PieceChecks pieces) {
+    /** The content of each file by its path, for each shard that was ever committed. */
+    private final Map<ObjectName, Map<String, String>> stored = new HashMap<>();
+
+    private final Set<ObjectName> outdated = new HashSet<>();
+
+    ContentChecks(MemoryStore store, PieceChecks pieces, SkipChecks skips) {
         this.store = store;
         this.pieces = pieces;
+        this.skips = skips;
     }
 
     void addWriter(SimulatedWriter writer) {
@@ -35,11 +44,11 @@ final class ContentChecks {
     void require(Manifest backup) throws IOException {
         Map<ObjectName, byte[]> files = new HashMap<>();
         for (BackupFile file : backup.files().toList()) {
-            byte[] stored = store.read(file.name(), MAX_BYTES)
+            byte[] bytes = store.read(file.name(), MAX_BYTES)
                     .filter(content -> Sha256.of(content).equals(file.sha256()))
                     .orElseThrow(() -> new Violation("a new backup is damaged", file.name()));
             List<KeyPair> recipients = Piece.isList(file.name()) ? List.of() : NodeKeys.recipientsOf(backup);
-            files.put(file.name(), StandardTools.decrypt(file.name(), stored, recipients));
+            files.put(file.name(), StandardTools.decrypt(file.name(), bytes, recipients));
         }
         SimulatedTables source = sources.get(backup.origin().orElseThrow().writer());
         for (ManifestTable table : backup.tables()) {
@@ -51,10 +60,22 @@ final class ContentChecks {
                 byte[] tar = Piece.isList(file)
                         ? pieces.read(backup, file, files.get(file))
                         : StandardTools.decompress(file, files.get(file));
-                if (!StandardTools.extract(file, tar).equals(source.snapshotOf(shard))) {
-                    throw new Violation("a shard differs from its snapshot", file);
+                stored.put(file, StandardTools.extract(file, tar));
+                skips.require(backup, file, source.snapshotOf(shard), stored.get(file));
+                if (!stored.get(file).equals(source.snapshotOf(shard).contents())) {
+                    outdated.add(file);
                 }
             }
         }
+    }
+
+    /** Returns whether a backup has skipped a file of a table that had changed. The fingerprint of the host shows that. */
+    boolean isOutdated(ManifestTable table) {
+        return table.files().map(BackupFile::name).anyMatch(outdated::contains);
+    }
+
+    /** Returns the content of each file of a shard by its path, as it was committed. */
+    Map<String, String> of(ManifestShard shard) {
+        return stored.get(shard.file().name());
     }
 }

@@ -25,7 +25,25 @@ final class Coverage {
         PIECES_MISSING_IN_LISTINGS,
         FILES_IN_DOUBT,
         /** A verification or a restore has found a damaged piece that another backup has too. */
-        SHARED_DAMAGE_FOUND
+        SHARED_DAMAGE_FOUND,
+        SKIPPED_FILES,
+        /** A skipped file had changed without a new identity. */
+        SKIPPED_CHANGES,
+        /** A file was read that more than half of the permitted backups had skipped. */
+        FILES_READ_AFTER_A_MONTH,
+        RECORDED_CHANGES,
+        /** A backup has read a change that its node had to notice. */
+        COMMITTED_CHANGES,
+        SHARDS_READ_FOR_A_RECORD,
+        /** A record has protected the last copy of a file when a rule was applied. */
+        BACKUPS_KEPT_FOR_A_RECORD,
+        /** Pieces that were removed from a group which a backup still uses. */
+        SINGLE_PIECES_REMOVED,
+        /** Unused pieces that stay to the end, since their group is in an unusable list. */
+        PIECES_KEPT_FOR_A_LIST,
+        /** A result rests on pieces that were read for another backup. */
+        VERIFICATIONS_THAT_SHARE,
+        RETRIES_IN_PLACE
     }
 
     private final Map<Event, Long> counts = new EnumMap<>(Event.class);

@@ -45,7 +45,7 @@ record Deleter(
         return new Deleter(Optional.of(writer), Optional.of(checks.knowledge()), new HashMap<>(), checks.gone());
     }
 
-    /** Returns the hook of a process, which records what is known at each marker. Damage may be found just before the first one. */
+    /** Returns the hook of a process, which records what is known at each marker. Damage or a changed file may be found just before the first one. */
     MemoryStore.Hook watching(SimulatedProcess process, Simulation simulation, Checks checks) {
         return known.isEmpty()
                 ? process
@@ -58,6 +58,7 @@ record Deleter(
                                         : Optional.empty();
                         if (marker.isPresent() && marked.isEmpty() && !process.isDead()) {
                             simulation.mayFindDamage(process.node, marker.get().id());
+                            simulation.mayFindChange(process.node, marker.get().id());
                         }
                         return process.run(operation, name, () -> {
                             marker.ifPresent(written -> marked.putIfAbsent(written.id(), checks.knowledge()));
@@ -85,6 +86,11 @@ record Deleter(
      */
     void requireAllowed(Manifest deleted, List<Manifest> others, List<Manifest> newer, Checks checks) {
         writer.ifPresent(known -> requireRule(deleted, newer, known, checks));
+        if (known.isPresent()) {
+            checks.changedFiles()
+                    .protectedSince(deleted.id(), others)
+                    .ifPresent(since -> requireMarkedBefore(since, deleted));
+        }
         for (ManifestTable table : deleted.tables()) {
             if (table.status() == TableStatus.COMPLETED && !wasDropped(deleted, table.name(), checks)) {
                 requireCopies(deleted, table.name(), others, "", checks);
@@ -93,6 +99,13 @@ record Deleter(
                     requireCopies(deleted, table.name(), newer, "newest ", checks);
                 }
             }
+        }
+    }
+
+    /** Checks that this process has written its marker before a record protected the backup. */
+    private void requireMarkedBefore(long recorded, Manifest deleted) {
+        if (marked.getOrDefault(deleted.id(), known.orElseThrow()).time() >= recorded) {
+            throw new Violation("the last copy of a file from before its change is deleted", deleted.id());
         }
     }
 

@@ -49,7 +49,7 @@ final class Disturbances {
             fault(choices.pick(nodes));
             checks.check(Deleter.OF_OTHERS);
         }
-        if (simulation.hasIncrements() && choices.oneIn(12)) {
+        if (simulation.hasIncrements() && choices.oneIn(9)) {
             faultOfIncrements(choices.pick(nodes));
             checks.check(Deleter.OF_OTHERS);
         }
@@ -91,7 +91,7 @@ final class Disturbances {
     }
 
     private void faultOfIncrements(SimulatedNode node) throws IOException {
-        switch (choices.next(8)) {
+        switch (choices.next(12)) {
             case 0, 1, 2 ->
                 damagePiece(
                         checks.backups().isEmpty() || choices.oneIn(4)
@@ -99,6 +99,12 @@ final class Disturbances {
                                 : checks.damage().piecesOf(choices.pick(checks.backups())));
             case 3 -> changePolicy(node);
             case 4 -> freeName();
+            case 8, 9 -> loseList();
+            case 10, 11 -> {
+                boolean isOlder = choices.oneIn(2);
+                node.restart(isOlder);
+                simulation.occur(Fault.RESTARTED_NODE, node + (isOlder ? " with 0.4.0" : ""));
+            }
             default -> {
                 if (node.writer.isCluster()) {
                     node.writer.tables().electOtherLeaders();
@@ -169,7 +175,40 @@ final class Disturbances {
         }
     }
 
-    private void damage(List<ObjectName> files, Fault fault) throws IOException {
+    /** Often lets the next write of a change record fail. */
+    void mayFailRecord() {
+        if (choices.oneIn(3)) {
+            storeFaults.planAtRecord(choices.pick(List.of(Fault.FULL_STORE, Fault.FAILED_OPERATION, Fault.LOST_REPLY)));
+        }
+    }
+
+    /** Removes a list, drops its first line, or puts another one in its place. */
+    void loseList() throws IOException {
+        List<ObjectName> lists = checks.files().stream()
+                .filter(file -> Piece.isList(file) && !checks.damage().isChanged(file))
+                .toList();
+        if (lists.isEmpty()) {
+            return;
+        }
+        ObjectName list = choices.pick(lists);
+        String own = text(list);
+        String other = choices.oneIn(2) ? own : text(choices.pick(lists));
+        checks.damage().add(list);
+        if (choices.oneIn(3)) {
+            place.delete(list);
+        } else {
+            place.replace(list, (other.equals(own) ? own.substring(own.indexOf('\n') + 1) : other).getBytes(UTF_8));
+        }
+        simulation.occur(Fault.LOST_LIST, list);
+    }
+
+    private String text(ObjectName file) throws IOException {
+        return new String(place.read(file, Integer.MAX_VALUE).orElseThrow(), UTF_8);
+    }
+
+    private void damage(List<ObjectName> all, Fault fault) throws IOException {
+        List<ObjectName> files =
+                all.stream().filter(file -> !checks.damage().isChanged(file)).toList();
         if (!files.isEmpty()) {
             ObjectName file = choices.pick(files);
             checks.damage().add(file);
@@ -177,6 +216,20 @@ final class Disturbances {
             boolean oneByte = (simulation.keys().areUsed() || Piece.isList(file)) && choices.oneIn(2);
             place.replace(file, oneByte ? withOtherByte(place, file) : GARBAGE);
             simulation.occur(fault, file);
+        }
+    }
+
+    /** Replaces a piece of a large file by one of the same length, so that only its version shows the damage. */
+    void replacePiece(Manifest backup) throws IOException {
+        List<Piece> ofFiles = checks.damage().piecesOf(backup).stream()
+                .filter(piece ->
+                        checks.pieces().isOfOneFile(piece) && !checks.damage().isChanged(piece))
+                .toList();
+        if (!ofFiles.isEmpty()) {
+            Piece piece = choices.pick(ofFiles);
+            checks.damage().add(piece, true);
+            place.pieces().replace(piece.file(), withOtherByte(place.pieces(), piece.file()));
+            simulation.occur(Fault.REPLACED_PIECE, piece);
         }
     }
 

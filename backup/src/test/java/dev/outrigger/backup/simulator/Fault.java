@@ -23,6 +23,8 @@ enum Fault {
     LATE_WRITE,
     /** All operations of all processes fail for a while. */
     UNREACHABLE_STORE,
+    /** Some operations of one process fail in a row, each as if its file was the cause. */
+    SHORT_OUTAGE,
     /** A process does nothing for a while. */
     PAUSED_PROCESS,
     /** The volume of a node is copied, and another node with the same id continues its backups. */
@@ -39,6 +41,14 @@ enum Fault {
     REPLACED_PIECE,
     /** A piece disappears. */
     MISSING_PIECE,
+    /** A piece list disappears, or is replaced by one that is well-formed. */
+    LOST_LIST,
+    /** A file of a table changes, and its identity stays. */
+    ROTTEN_FILE,
+    /** A node restarts between its jobs, perhaps with 0.4.0, and forgets which files it has read. */
+    RESTARTED_NODE,
+    /** A cleanup of 0.4.0 removes piece groups. */
+    OLDER_SWEEP,
     /** The store does not return a file or a piece, for a while or for ever. */
     UNREADABLE_FILE,
     /** The store has no space for a write. */

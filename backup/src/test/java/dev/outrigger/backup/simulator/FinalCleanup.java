@@ -44,7 +44,7 @@ record FinalCleanup(Simulation simulation, SimulatedActions actions, MemoryStore
             simulation.runAll();
         }
         requireNoLeftovers();
-        checks.pieces().requireNoLeftovers(checks.freed());
+        checks.pieces().requireNoLeftovers(checks.files(), checks.freed());
     }
 
     private static boolean isRestore(StoredObject object) {
@@ -69,6 +69,7 @@ record FinalCleanup(Simulation simulation, SimulatedActions actions, MemoryStore
             if (!record
                     && !checks.files().contains(name)
                     && !isOfFreedName(name)
+                    && !ChangeChecks.isRecord(name.value())
                     && BackupNames.idOfManifest(name).isEmpty()
                     && !name.value().matches(".*(\\.index|~hold~.*|~interim~.*|~keep~.*)")) {
                 throw new Violation("a file is left over", name);

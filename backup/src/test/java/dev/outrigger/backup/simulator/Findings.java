@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -82,6 +83,17 @@ final class Findings {
         results.remove(name);
         if (withDoubt.remove(name)) {
             withEndedDoubt.add(name.id());
+        }
+    }
+
+    /** Checks that no verification has hidden damage. No history repairs a file. */
+    void requireStillDamaged(Predicate<BackupId> exists) {
+        for (BackupId id : everCertainlyDamaged) {
+            if (exists.test(id)
+                    && results.keySet().stream()
+                            .noneMatch(name -> name.id().equals(id) && name.outcome() == Outcome.DAMAGED)) {
+                throw new Violation("a damaged backup has lost its result", id);
+            }
         }
     }
 

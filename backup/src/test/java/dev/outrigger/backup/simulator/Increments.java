@@ -15,7 +15,7 @@ record Increments(int seriesLength, int maxPieceBytes) {
     /** Small pieces are rare, since each costs some operations, and a key exchange if it is encrypted. */
     private static final List<Integer> PIECE_BYTES = List.of(4096, 4096, 4096, 3000, 2048, 2048, 1024, 512);
 
-    private static final List<Integer> SERIES_LENGTHS = List.of(4, 4, 3, 2);
+    private static final List<Integer> SERIES_LENGTHS = List.of(40, 8, 4, 2);
 
     static Increments choose(Choices choices) {
         return new Increments(choices.pick(SERIES_LENGTHS), choices.pick(PIECE_BYTES));

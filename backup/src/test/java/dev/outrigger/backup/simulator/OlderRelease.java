@@ -3,21 +3,32 @@ package dev.outrigger.backup.simulator;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.MarkerName;
+import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.internal.names.RunId;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** An operator deletes an incremental backup by force, with a release that cannot read its manifest and knows no pieces. Stateless. */
+/** What older releases do at a location that has incremental backups. Stateless. */
 final class OlderRelease {
 
     private OlderRelease() {}
 
-    /** Replaces the manifest by a tombstone without files, and sweeps nothing. */
+    /** Deletes by force, as a release does that knows no pieces. Replaces the manifest by a tombstone without files, and sweeps nothing. */
     static void delete(BackupContext context, BackupRepository repository, BackupId id)
             throws IOException, RejectedRequestException {
         BackupMarker marker = new BackupMarker(
@@ -28,6 +39,34 @@ final class OlderRelease {
         repository.markers().decideDeletion(marker, BackupMarkers.Check.NONE);
         repository.commitOf(id, context).finishDeletion(Optional.empty());
         repository.markers().removeAll(id);
+    }
+
+    /** Removes the unused piece groups of a series, as 0.4.0 does. It reads no list. */
+    static void sweep(BackupRepository repository, SeriesId id) throws IOException, BadManifestException {
+        PieceStore pieces = repository.pieces();
+        List<SeriesId> series = List.of(id);
+        Set<SeriesFile.Member> listed = pieces.members(series);
+        Set<RunId> used = new HashSet<>();
+        for (SeriesFile.Member member : listed) {
+            Optional<Manifest> decided = repository.manifests().read(member.id());
+            if (decided.isEmpty()) {
+                return;
+            }
+            if (decided.get().status().isBackup()) {
+                decided.get().runs().forEach(used::add);
+            }
+        }
+        if (listed.containsAll(pieces.members(series))) {
+            List<PieceName> unused = new ArrayList<>();
+            pieces.forEach(series, (name, bytes) -> {
+                if (listed.contains(new SeriesFile.Member(id, name.writer())) && !used.contains(name.run())) {
+                    unused.add(name);
+                }
+            });
+            for (PieceName name : unused) {
+                pieces.remove(name);
+            }
+        }
     }
 
     /** Removes the manifest, so that its name is free. Its files stay. */

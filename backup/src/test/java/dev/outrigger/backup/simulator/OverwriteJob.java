@@ -99,7 +99,7 @@ final class OverwriteJob extends SimulatedJob {
         tables.setListener(new Steps(true));
         MemoryPlanStore client = plans.newClient();
         client.setListener(new Steps(false));
-        RestoreJob job = new RestoreJob(context(tables, client), restore, location -> keys.repository(store));
+        RestoreJob job = new RestoreJob(context(tables, client), restore, location -> repository(store));
         return () -> {
             if (plans.read(restore).isPresent()) {
                 if (isCanceled() && inNewProcess && isUnrecorded()) {

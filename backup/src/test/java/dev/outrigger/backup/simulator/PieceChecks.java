@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks the store of pieces after each turn. A piece that a backup names is read once, when the first such backup is committed. After that it
@@ -38,6 +39,7 @@ final class PieceChecks {
     private final MemoryStore store;
     private final Damage damage;
     private final EncryptionChecks encryption;
+    private final Coverage coverage;
 
     /** Every piece that was ever written, as it was. */
     private final Map<Piece, Written> written = new HashMap<>();
@@ -62,10 +64,11 @@ final class PieceChecks {
 
     private record Written(StoredObject object, byte[] content) {}
 
-    PieceChecks(MemoryStore place, Damage damage, EncryptionChecks encryption) {
+    PieceChecks(MemoryStore place, Damage damage, EncryptionChecks encryption, Coverage coverage) {
         this.store = place.pieces();
         this.damage = damage;
         this.encryption = encryption;
+        this.coverage = coverage;
     }
 
     /** Returns the hook of a process, which follows each change of the store of pieces, also one that comes late. */
@@ -144,6 +147,12 @@ final class PieceChecks {
         return needed.getOrDefault(piece, Set.of()).size() > 1;
     }
 
+    /** Returns whether a piece of a backup has the content of a large file, and no tar header. */
+    boolean isOfOneFile(Piece piece) {
+        String content = new String(raw.get(piece), UTF_8);
+        return content.contains(SimulatedTables.SECRET) && !content.contains("ustar") && !content.contains("\"");
+    }
+
     /** Returns how many pieces processes have removed. */
     int removedCount() {
         return removedCount;
@@ -201,34 +210,46 @@ final class PieceChecks {
 
     /** Checks that no piece was removed that an existing backup has. */
     void requireNeeded() {
+        Set<String> runs = removed.isEmpty() ? Set.of() : runsOf(needed.keySet().stream());
         for (Piece piece : removed) {
             if (needed.containsKey(piece)) {
                 throw new Violation("a piece of a backup is missing", piece + " of " + needed.get(piece));
             }
+            coverage.add(Coverage.Event.SINGLE_PIECES_REMOVED, runs.contains(piece.run()) ? 1 : 0);
         }
         removed.clear();
     }
 
+    private static Set<String> runsOf(Stream<Piece> pieces) {
+        return pieces.map(Piece::run).collect(Collectors.toSet());
+    }
+
     /**
-     * Checks that only pieces of runs remain that a backup names.
+     * Checks that only pieces remain that a backup names, and the groups of unusable lists.
      *
+     * @param files those of the backups that exist
      * @param freed the backups whose manifests have lost their names, which stops the sweeps of their series
      */
-    void requireNoLeftovers(Set<BackupId> freed) throws IOException {
-        Set<String> runs = needed.keySet().stream().map(Piece::run).collect(Collectors.toSet());
+    void requireNoLeftovers(List<ObjectName> files, Set<BackupId> freed) throws IOException {
+        Set<String> whole = runsOf(files.stream()
+                .filter(file -> damage.isChanged(file) || damage.unreadable.isNow(file.value()))
+                .flatMap(file -> damage.piecesOf(file).stream()));
         Set<ObjectName> names = new HashSet<>(store.unfinished());
         Set<ObjectName> unfinished = Set.copyOf(names);
         store.forEach(object -> names.add(object.name()));
         for (ObjectName name : new TreeSet<>(names)) {
             Optional<Piece> piece = Piece.of(name)
-                    .filter(found -> unfinished.contains(name) || !runs.contains(found.run()))
+                    .filter(found -> unfinished.contains(name) || !needed.containsKey(found))
                     .filter(found -> freed.stream()
                             .noneMatch(
                                     id -> memberFiles.contains(Piece.DIRECTORY + found.series() + Piece.MEMBER + id)));
-            if (piece.isPresent()) {
-                throw new Violation(
-                        unfinished.contains(name) ? "an unfinished piece is left over" : "a piece is left over", name);
+            if (piece.isPresent() && unfinished.contains(name)) {
+                throw new Violation("an unfinished piece is left over", name);
             }
+            if (piece.isPresent() && !whole.contains(piece.get().run())) {
+                throw new Violation("a piece is left over", name);
+            }
+            coverage.add(Coverage.Event.PIECES_KEPT_FOR_A_LIST, piece.isPresent() ? 1 : 0);
         }
     }
 }

@@ -78,10 +78,7 @@ final class RehearsalJob extends RestoreJob {
         for (ManifestTable table : backup.tables()) {
             if (table.status() == TableStatus.COMPLETED) {
                 BackupTable source = new BackupTable(backup.id(), table.name());
-                rehearse(
-                        backup,
-                        table,
-                        new TableRehearsal(context, id, source, keys.repository(store), JobControl.NONE));
+                rehearse(backup, table, new TableRehearsal(context, id, source, repository(store), JobControl.NONE));
             }
         }
     }
@@ -92,7 +89,9 @@ final class RehearsalJob extends RestoreJob {
             rehearsal.run(table, table.shards());
         } catch (RejectedRequestException e) {
             keys.requireExplained(backup, e);
-            if (keys.canRead(backup) && checks.undamagedTables(backup).contains(table.name())) {
+            if (keys.canRead(backup)
+                    && checks.undamagedTables(backup).contains(table.name())
+                    && !checks.contents().isOutdated(table)) {
                 throw new Violation("the rehearsal of a good table fails", backup.id() + ": " + e.getMessage());
             }
             throw e;

@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.deletion.MarkerCleanup;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.retention.DroppedTables;
@@ -57,7 +58,7 @@ final class SimulatedActions {
 
     /** A node begins something. */
     void begin(SimulatedNode node) throws IOException {
-        switch (choices.next(simulation.hasIncrements() ? 26 : 19)) {
+        switch (choices.next(simulation.hasIncrements() ? 33 : 19)) {
             case 0, 1, 2, 3, 4 -> backUp(node);
             case 5, 6, 7 -> collect(node);
             case 8 -> collectMarkers(node);
@@ -68,6 +69,10 @@ final class SimulatedActions {
             case 14 -> withdraw(node);
             case 19, 20, 21 -> backUpForRule(node);
             case 22, 23, 24, 25 -> useIncrementalBackup(node);
+            case 26, 27 -> scrub(node);
+            case 28 -> sweepAsOlderRelease(node);
+            case 29, 30 -> rot(node);
+            case 31, 32 -> removeChangeRecord();
             default -> useBackup(node);
         }
     }
@@ -78,9 +83,7 @@ final class SimulatedActions {
                 new BackupCatalog(
                         node.newProcess(), Optional.of(node.writer.rule()), node.keys.repository(place), node.cache),
                 node.keys);
-        List<Manifest> own = checks.backups().stream()
-                .filter(backup -> backup.origin().orElseThrow().writer().equals(node.writer.name()))
-                .toList();
+        List<Manifest> own = checks.backupsOf(node.writer.name());
         if (choices.oneIn(simulation.keys().areUsed() ? 10 : 50) && !own.isEmpty()) {
             Manifest backup = choices.pick(own);
             List<TableName> undamaged = checks.undamagedTables(backup);
@@ -88,7 +91,7 @@ final class SimulatedActions {
                 NodeKeys keys = node.keys.canRead(backup)
                         ? node.keys
                         : simulation.keys().all();
-                CompleteRestore.check(backup, undamaged, node.writer.tables(), keys.repository(place));
+                CompleteRestore.check(backup, undamaged, checks.contents(), keys.repository(place));
             }
         }
     }
@@ -156,6 +159,53 @@ final class SimulatedActions {
         node.writer.tables().change(table, files -> files.change(choices, node.increments.maxPieceBytes()));
     }
 
+    /** Changes a file of a table, and keeps its inode, length and time. */
+    void rot(SimulatedNode node) {
+        if (!simulation.hasRot()) {
+            return;
+        }
+        TableName table = choices.pick(node.writer.tables().tables());
+        node.writer.tables().change(table, files -> files.byPath().isEmpty() ? files : files.rot(choices));
+        simulation.occur(Fault.ROTTEN_FILE, table + " of " + node.writer.name());
+    }
+
+    /** Changes all files of a node, and begins a whole backup, which reads them. */
+    void findChanges(SimulatedNode node) {
+        rotAll(node);
+        simulation.disturbances().mayFailRecord();
+        backUpWhole(node);
+    }
+
+    void rotAll(SimulatedNode node) {
+        for (TableName table : node.writer.tables().tables()) {
+            node.writer.tables().change(table, files -> files.rotAll(choices));
+        }
+        simulation.occur(Fault.ROTTEN_FILE, "all of " + node.writer.name());
+    }
+
+    void removeChangeRecord() throws IOException {
+        List<String> records = checks.changedFiles().records();
+        if (!records.isEmpty()) {
+            String name = choices.pick(records);
+            checks.changedFiles().removeAllLike(name);
+            simulation.note("an operator removes " + name);
+        }
+    }
+
+    void scrub(SimulatedNode node) {
+        simulation.attempt(new ScrubJob(node, simulation, checks));
+    }
+
+    private void sweepAsOlderRelease(SimulatedNode node) {
+        List<Manifest> backups = checks.incrementalBackups();
+        if (!backups.isEmpty()) {
+            SeriesId series = choices.pick(backups).series().orElseThrow();
+            simulation.occur(Fault.OLDER_SWEEP, series);
+            simulation.start(
+                    node, "sweep with 0.4.0", Deleter.OF_OTHERS, repository -> OlderRelease.sweep(repository, series));
+        }
+    }
+
     private void changeTables(SimulatedNode node) {
         List<TableName> existing = node.writer.tables().tables();
         if (choices.oneIn(3)) {
@@ -212,6 +262,20 @@ final class SimulatedActions {
         backUp(node, List.of(), Optional.of(node.writer.rule().name()));
     }
 
+    /** Backs up one table for the rule of a node, and changes nothing. */
+    void backUpForRule(SimulatedNode node, TableName table) {
+        backUp(
+                node,
+                new BackupId("b" + ++names),
+                List.of(table),
+                Optional.of(node.writer.rule().name()));
+    }
+
+    /** Backs up all tables without pieces, and changes nothing. */
+    BackupJob backUpWhole(SimulatedNode node) {
+        return backUp(node, new BackupId("b" + ++names), List.of(), Optional.empty());
+    }
+
     private void backUp(SimulatedNode node, List<TableName> tables, Optional<RuleName> rule) {
         BackupId id = new BackupId(choices.oneIn(4) ? "t2-b" + names : "b" + ++names);
         if (simulation.hasIncrements()) {
@@ -220,11 +284,17 @@ final class SimulatedActions {
                 changeFiles(node, choices.pick(node.writer.tables().tables()));
             }
         }
+        backUp(node, id, tables, rule);
+    }
+
+    private BackupJob backUp(SimulatedNode node, BackupId id, List<TableName> tables, Optional<RuleName> rule) {
         writers.put(id, node.writer);
         BackupRequest request = new BackupRequest(
                 id, TestRepository.MEMORY, tables, node.newProcess().newToken(), node.clock.instant(), rule);
         checks.series().addRequest(request);
-        simulation.attempt(new BackupJob(node, request, simulation));
+        BackupJob job = new BackupJob(node, request, simulation);
+        simulation.attempt(job);
+        return job;
     }
 
     /** Often returns the next use of an id of the writer that has a tombstone. Returns no id whose name an older release has freed. */
@@ -256,8 +326,21 @@ final class SimulatedActions {
                     start.get().finish();
                 }
             }
+            countKept(node.writer);
             collect(node, context, repository, Optional.empty());
         });
+    }
+
+    private void countKept(SimulatedWriter writer) {
+        List<Manifest> own = checks.backupsOf(writer.name());
+        for (Manifest backup : own) {
+            List<Manifest> newer =
+                    own.stream().filter(other -> Checks.isNewer(other, backup)).toList();
+            if (newer.size() >= writer.rule().newerBackups()
+                    && checks.changedFiles().protectedSince(backup.id(), newer).isPresent()) {
+                simulation.coverage().add(Coverage.Event.BACKUPS_KEPT_FOR_A_RECORD, 1);
+            }
+        }
     }
 
     /** Returns a control that adds the log of a job to the history. */
@@ -315,7 +398,9 @@ final class SimulatedActions {
         simulation.start(node, "verify " + id, Deleter.OF_OTHERS, repository -> {
             BackupVerifier.Verified verified;
             try {
-                verified = new BackupVerifier(context, repository, JobControl.NONE).verify(id);
+                verified = new BackupVerifier(
+                                context, node.boot().retrying(repository, JobControl.NONE), JobControl.NONE)
+                        .verify(id);
             } catch (StoreException e) {
                 if (!simulation.hadFault()
                         && checks.exists(id)

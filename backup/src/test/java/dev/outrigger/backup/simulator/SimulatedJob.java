@@ -2,6 +2,7 @@ package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.MemoryStore;
 
 /** A job of a node, which makes several attempts. After the death of its process, the next attempt is in another one. */
@@ -61,6 +62,11 @@ abstract class SimulatedJob {
                 }
             }
         };
+    }
+
+    /** Returns the repository of an attempt that reads backups. */
+    final BackupRepository repository(MemoryStore store) {
+        return node.boot().retrying(keys.repository(store), control());
     }
 
     /** Called when an attempt begins a phase. */

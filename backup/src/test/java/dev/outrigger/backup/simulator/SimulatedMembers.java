@@ -101,15 +101,23 @@ final class SimulatedMembers implements MemberClient {
     }
 
     private Request start(SimulatedNode node, ShardBackupRequest request) {
-        BackupContext context = node.newProcess(new LedShards(node));
+        Boot boot =
+                node.boot().forWriting(() -> !requests.get(request.id()).process.isEnded());
+        BackupContext context = node.newProcess(boot, new LedShards(node, boot));
         return new Request(simulation.start(
                 node,
                 "write shards " + request.shards() + " of " + request.table() + " in " + request.backup(),
                 Deleter.OF_OTHERS,
                 repository -> {
+                    simulation.active().writesIn(boot);
                     List<WrittenShard> written = node.writtenShards(request);
                     AssignedShardBackup backup = new AssignedShardBackup(
-                            context, request, repository, JobControl.NONE, ReusableShards.of(written), node.lastLock);
+                            context,
+                            request,
+                            boot.retrying(repository, JobControl.NONE),
+                            JobControl.NONE,
+                            ReusableShards.of(written),
+                            node.lastLock);
                     try {
                         requests.get(request.id()).result = Optional.of(backup.run());
                     } finally {
@@ -122,9 +130,11 @@ final class SimulatedMembers implements MemberClient {
     private final class LedShards implements BackupSource {
 
         private final SimulatedNode node;
+        private final Boot boot;
 
-        private LedShards(SimulatedNode node) {
+        private LedShards(SimulatedNode node, Boot boot) {
             this.node = node;
+            this.boot = boot;
         }
 
         @Override
@@ -134,7 +144,8 @@ final class SimulatedMembers implements MemberClient {
 
         @Override
         public Optional<TableSnapshot> snapshot(TableName table) {
-            return cluster.tables().snapshot(table, shard -> leader(shard).id.equals(node.id));
+            return cluster.tables()
+                    .snapshot(boot, table, shard -> leader(shard).id.equals(node.id));
         }
     }
 

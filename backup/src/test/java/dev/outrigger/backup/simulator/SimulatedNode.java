@@ -33,6 +33,7 @@ final class SimulatedNode {
     final SimulatedClock clock;
     final CatalogCache cache = new CatalogCache();
     final VersionMap tombstones = new VersionMap();
+    private final Simulation simulation;
     private final RandomGenerator names;
     private final Map<String, WriterState> jobs = new HashMap<>();
 
@@ -48,31 +49,58 @@ final class SimulatedNode {
     /** The same for increments. */
     Increments increments = Increments.NEVER;
 
+    private Boot boot;
+
     /** @param names makes names that nobody else uses */
-    SimulatedNode(String id, SimulatedWriter writer, SimulatedClock clock, NodeKeys keys, RandomGenerator names) {
+    SimulatedNode(
+            Simulation simulation,
+            String id,
+            SimulatedWriter writer,
+            SimulatedClock clock,
+            NodeKeys keys,
+            RandomGenerator names) {
         this.id = id;
         this.writer = writer;
         this.clock = clock;
         this.keys = keys;
         this.names = names;
+        this.simulation = simulation;
+        restart(false);
     }
 
     /** Returns a node with a copy of this one's volume. */
     SimulatedNode copy() {
-        SimulatedNode copy = new SimulatedNode(id, writer, clock.copy(), keys, names);
+        SimulatedNode copy = new SimulatedNode(simulation, id, writer, clock.copy(), keys, names);
         copy.increments = increments;
         copy.jobs.putAll(jobs);
         writtenShards.forEach((table, shards) -> copy.writtenShards.put(table, new ArrayList<>(shards)));
         return copy;
     }
 
+    /** Returns the boot in which its next process begins. Another size of pieces needs a restart. */
+    Boot boot() {
+        if (boot.maxPieceBytes != increments.maxPieceBytes()) {
+            restart(boot.isOlder);
+        }
+        return boot;
+    }
+
+    /** Processes that run keep the memory of their boot, as if they were paused beside their replacement. */
+    void restart(boolean isOlder) {
+        boot = new Boot(simulation, isOlder, increments.maxPieceBytes());
+    }
+
     /** Returns the context of a new process of this node. */
     BackupContext newProcess() {
-        return newProcess(writer.tables());
+        return newProcess(boot());
+    }
+
+    BackupContext newProcess(Boot in) {
+        return newProcess(in, writer.tables().source(in));
     }
 
     /** Returns the context of a new process that sees other tables. */
-    BackupContext newProcess(BackupSource source) {
+    BackupContext newProcess(Boot in, BackupSource source) {
         int seriesLength = increments.seriesLength();
         return new BackupContext(
                 id,
@@ -89,7 +117,8 @@ final class SimulatedNode {
                 names,
                 // Lists of this size need no file.
                 new PieceSettings((location, rule) -> seriesLength, increments.maxPieceBytes(), Path.of("unused")),
-                LibraryNames::unchanged);
+                LibraryNames::unchanged,
+                in.knownFiles);
     }
 
     /** Returns the list of what this member has written for a table of a backup. */

@@ -8,6 +8,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.MemoryStore.Step;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoreFullException;
 import java.io.IOException;
 import java.util.Optional;
@@ -55,9 +56,13 @@ final class SimulatedProcess implements MemoryStore.Hook {
     private boolean ended;
     private boolean hadFault;
     private Throwable failure;
+    private Boot boot;
 
     /** The number of further turns of others for which the process is paused. */
     private int pausedFor;
+
+    /** The number of further operations that an outage fails. */
+    private int failingFor;
 
     /** Chooses one operation before which the process ends its turn. */
     private BiPredicate<Operation, String> stop = NOWHERE;
@@ -68,6 +73,20 @@ final class SimulatedProcess implements MemoryStore.Hook {
         this.name = name;
         this.faults = faults;
         this.work = work;
+    }
+
+    /** Returns the boot in which the process writes shards; null if it writes none. */
+    Boot boot() {
+        return boot;
+    }
+
+    /** Returns whether the process verifies all backups. */
+    boolean verifiesAll() {
+        return name.endsWith(ScrubJob.NAME);
+    }
+
+    void writesIn(Boot own) {
+        boot = own;
     }
 
     /** Lets the process execute some operations. */
@@ -199,6 +218,10 @@ final class SimulatedProcess implements MemoryStore.Hook {
             throw new Death();
         }
         operationsLeft--;
+        if (failingFor > 0) {
+            failingFor--;
+            throw new StoreFaultException("the status 500", object, null);
+        }
         Optional<Fault> fault = faults.next(operation, object);
         hadFault |= fault.isPresent();
         return fault.isEmpty() ? step.run() : runWithFault(fault.get(), operation, object, step);
@@ -221,6 +244,10 @@ final class SimulatedProcess implements MemoryStore.Hook {
             }
             case FULL_STORE ->
                 throw new StoreFullException(operation + " " + object, TestRepository.MEMORY, new IOException("full"));
+            case SHORT_OUTAGE -> {
+                failingFor = 1 + faults.delay() / 2;
+                throw new StoreFaultException("the status 500", object, null);
+            }
             case LOST_REPLY -> StoreFaults.runWithoutReply(step);
             case LATE_WRITE -> faults.addLateWrite(step);
             default -> {}

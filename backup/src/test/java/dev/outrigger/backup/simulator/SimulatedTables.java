@@ -15,11 +15,13 @@ import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
@@ -27,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The tables of a writer, in memory. Each shard has one small file, and more in a history with increments. */
-final class SimulatedTables implements BackupSource {
+final class SimulatedTables {
 
     /** A marker in everything that encryption must hide: data, schemas, key ranges and the names of files. */
     static final String SECRET = "confidential";
@@ -40,6 +42,7 @@ final class SimulatedTables implements BackupSource {
     private static final Optional<ShardDescription.Range> RANGE = Optional.of(new ShardDescription.Range(SECRET, "z"));
 
     private final int shardCount;
+    private final Listener listener;
     private final Map<TableName, Table> tables = new TreeMap<>(); // guarded by this
     private final Map<Integer, Table> everHad = new HashMap<>(); // by index; guarded by this
     private int elections; // guarded by this
@@ -51,19 +54,26 @@ final class SimulatedTables implements BackupSource {
      * @param index of the log
      * @param isReadable false if its files cannot be opened, with an error that names them
      */
-    private record Table(int number, int index, String content, TableFiles others, boolean isReadable) {
+    private record Table(TableName name, int number, int index, String content, TableFiles others, boolean isReadable) {
 
-        /** Returns the files of a shard by path. No file of another shard has the same beginning. */
-        Map<String, String> files(int shard) {
-            Map<String, String> files = new TreeMap<>(Map.of(FILE, content));
-            others.contents().forEach((path, text) -> files.put(path, shard + text));
-            return files;
+        ShardState shard(int id) {
+            SortedMap<String, DiskFile> files = new TreeMap<>();
+            files.put(FILE, new DiskFile(content, DiskFile.State.UNDECLARED, 0, 0));
+            others.byPath().forEach((path, file) -> files.put(path, file.inShard(id)));
+            return new ShardState(name, id, files);
         }
     }
 
+    /** Learns which files of snapshots are opened. */
+    @FunctionalInterface
+    interface Listener {
+        void opened(Boot boot, ShardState shard, String path);
+    }
+
     /** @param shardCount the number of shards of each table */
-    SimulatedTables(int shardCount) {
+    SimulatedTables(int shardCount, Listener listener) {
         this.shardCount = shardCount;
+        this.listener = listener;
     }
 
     /** Changes the small file of a table, or creates the table. */
@@ -71,13 +81,15 @@ final class SimulatedTables implements BackupSource {
         Optional<Table> old = Optional.ofNullable(tables.get(table));
         int number = old.isPresent() ? old.get().number() : ++created;
         TableFiles others = old.map(Table::others).orElse(TableFiles.NONE);
-        put(table, new Table(number, ++changes, SECRET + " " + text, others, true));
+        put(table, new Table(table, number, ++changes, SECRET + " " + text, others, true));
     }
 
     /** Changes the other files of a table that exists. */
     synchronized void change(TableName table, UnaryOperator<TableFiles> change) {
         Table old = tables.get(table);
-        put(table, new Table(old.number(), ++changes, old.content(), change.apply(old.others()), old.isReadable()));
+        put(
+                table,
+                new Table(table, old.number(), ++changes, old.content(), change.apply(old.others()), old.isReadable()));
     }
 
     private void put(TableName name, Table table) {
@@ -98,13 +110,13 @@ final class SimulatedTables implements BackupSource {
     /** Makes backups of a table fail until its small file changes again. */
     synchronized void makeUnreadable(TableName table) {
         tables.computeIfPresent(
-                table, (name, old) -> new Table(old.number(), old.index(), old.content(), old.others(), false));
+                table, (name, old) -> new Table(table, old.number(), old.index(), old.content(), old.others(), false));
     }
 
-    /** Returns the files by path that the snapshot had from which a shard of a backup was written. */
-    synchronized Map<String, String> snapshotOf(ManifestShard shard) {
+    /** Returns the snapshot from which a shard of a backup was written. */
+    synchronized ShardState snapshotOf(ManifestShard shard) {
         return everHad.get(Integer.parseInt(shard.name().orElseThrow().split(" ", -1)[1]))
-                .files(shard.id());
+                .shard(shard.id());
     }
 
     synchronized void drop(TableName table) {
@@ -145,62 +157,77 @@ final class SimulatedTables implements BackupSource {
         return tables().contains(table) ? IntStream.range(0, shardCount).boxed().collect(Collectors.toSet()) : Set.of();
     }
 
-    @Override
-    public synchronized List<TableName> tables() {
+    synchronized List<TableName> tables() {
         return List.copyOf(tables.keySet());
     }
 
-    @Override
-    public Optional<TableSnapshot> snapshot(TableName table) {
-        return snapshot(table, shard -> true);
+    /** Returns all shards of the tables, as one boot of a node sees them. */
+    BackupSource source(Boot boot) {
+        return new BackupSource() {
+            @Override
+            public List<TableName> tables() {
+                return SimulatedTables.this.tables();
+            }
+
+            @Override
+            public Optional<TableSnapshot> snapshot(TableName table) {
+                return SimulatedTables.this.snapshot(boot, table, shard -> true);
+            }
+
+            @Override
+            public Map<TableName, TableSnapshot> snapshots(List<TableName> names) {
+                return SimulatedTables.this.snapshots(boot, names);
+            }
+        };
     }
 
-    @Override
-    public synchronized Map<TableName, TableSnapshot> snapshots(List<TableName> names) {
+    private synchronized Map<TableName, TableSnapshot> snapshots(Boot boot, List<TableName> names) {
         Map<TableName, TableSnapshot> snapshots = new TreeMap<>();
         if (changes % 2 == 0) {
             return snapshots; // Like a host that takes each snapshot when the turn of its table comes.
         }
-        names.forEach(name -> snapshot(name).ifPresent(snapshot -> snapshots.put(name, snapshot)));
+        names.forEach(name -> snapshot(boot, name, shard -> true).ifPresent(snapshot -> snapshots.put(name, snapshot)));
         return snapshots;
     }
 
     /** Returns a snapshot of some shards of a table, if it exists. */
-    synchronized Optional<TableSnapshot> snapshot(TableName name, IntPredicate isHere) {
+    synchronized Optional<TableSnapshot> snapshot(Boot boot, TableName name, IntPredicate isHere) {
         return Optional.ofNullable(tables.get(name))
                 .map(table -> new Snapshot(IntStream.range(0, shardCount)
                         .filter(isHere)
-                        .<ShardSnapshot>mapToObj(id -> new Shard(
-                                new ShardDescription(id, RANGE, table.index(), 1)
-                                        .withName(table.number() + " " + table.index() + " of " + shardCount)
-                                        .withFingerprint(fingerprint(table.files(id))),
-                                table))
+                        .mapToObj(table::shard)
+                        .<ShardSnapshot>map(shard -> new Shard(describe(table, shard), files(boot, table, shard)))
                         .toList()));
     }
 
+    private ShardDescription describe(Table table, ShardState shard) {
+        return new ShardDescription(shard.id(), RANGE, table.index(), 1)
+                .withName(table.number() + " " + table.index() + " of " + shardCount)
+                .withFingerprint(fingerprint(shard));
+    }
+
+    private List<ShardFile> files(Boot boot, Table table, ShardState shard) {
+        List<ShardFile> files = new ArrayList<>();
+        shard.files()
+                .forEach((path, file) -> files.add(file.entry(
+                        path,
+                        () -> {
+                            if (!table.isReadable() && path.equals(FILE)) {
+                                throw new TableException("file " + FILE + " cannot be read");
+                            }
+                            listener.opened(boot, shard, path);
+                            return new ByteArrayInputStream(file.content().getBytes(UTF_8));
+                        },
+                        !boot.isOlder)));
+        return files;
+    }
+
     /** Returns what {@link dev.outrigger.backup.TestTables} computes for the restored shard. */
-    private static String fingerprint(Map<String, String> files) {
-        return Integer.toHexString(files.hashCode());
+    private static String fingerprint(ShardState shard) {
+        return Integer.toHexString(shard.contents().hashCode());
     }
 
-    private record Shard(ShardDescription description, Table table) implements ShardSnapshot {
-
-        @Override
-        public List<ShardFile> files() {
-            return table.files(description.id()).entrySet().stream()
-                    .map(file -> file(file.getKey(), file.getValue().getBytes(UTF_8)))
-                    .toList();
-        }
-
-        private ShardFile file(String path, byte[] content) {
-            return new ShardFile(path, content.length, () -> {
-                if (!table.isReadable() && path.equals(FILE)) {
-                    throw new TableException("file " + FILE + " cannot be read");
-                }
-                return new ByteArrayInputStream(content);
-            });
-        }
-    }
+    private record Shard(ShardDescription description, List<ShardFile> files) implements ShardSnapshot {}
 
     private record Snapshot(List<ShardSnapshot> shards) implements TableSnapshot {
 

@@ -25,11 +25,12 @@ record SimulatedWriter(WriterName name, SimulatedTables tables, RetentionRule ru
             List.of("UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe");
 
     /** Returns a writer with some rule, and one or two tables. */
-    static SimulatedWriter choose(Choices choices, String name, boolean isCluster, boolean usesKeys) {
+    static SimulatedWriter choose(
+            Choices choices, String name, boolean isCluster, boolean usesKeys, SimulatedTables.Listener listener) {
         Optional<Duration> minAge =
                 choices.oneIn(3) ? Optional.of(Duration.ofHours(1 + choices.next(20))) : Optional.empty();
         RetentionRule rule = new RetentionRule(new RuleName("rule-1"), 1 + choices.next(3), minAge);
-        SimulatedTables tables = new SimulatedTables(isCluster ? 2 : 1);
+        SimulatedTables tables = new SimulatedTables(isCluster ? 2 : 1, listener);
         tables.put(new TableName("t1"), "t1 of " + name);
         if (choices.oneIn(2)) {
             tables.put(new TableName("t2"), "t2 of " + name);

@@ -39,6 +39,7 @@ final class Simulation {
             Fault.KILLED_PROCESS,
             Fault.KILLED_WRITER,
             Fault.FAILED_OPERATION,
+            Fault.SHORT_OUTAGE,
             Fault.LOST_REPLY,
             Fault.DELAYED_REPLY,
             Fault.LATE_WRITE);
@@ -53,6 +54,8 @@ final class Simulation {
     private final SimulatedKeys keys;
     private final boolean hasIncrements;
     private final boolean hasCalendar;
+    private final boolean hasRot;
+    private final boolean hasRetries;
     private final Disturbances disturbances;
     private final Overtaking overtaking;
     private final LostRecipients lostRecipients;
@@ -66,6 +69,9 @@ final class Simulation {
     private final List<Running> running = new ArrayList<>();
     private final List<String> history = new ArrayList<>();
     private int started;
+
+    /** Whether no process is killed now, so that a node keeps its memory. */
+    private boolean isCalm;
 
     /** A turn can run within another process, whose job may catch what the checks throw. */
     private Violation violation;
@@ -85,6 +91,8 @@ final class Simulation {
         this.keys = new SimulatedKeys(choices, seed % 2 == 1);
         this.hasIncrements = seed / 2 % 2 == 1;
         this.hasCalendar = seed / 4 % 2 == 1;
+        this.hasRot = hasIncrements && seed / 256 % 4 > 0;
+        this.hasRetries = seed / 1024 % 2 == 1;
         this.checks = new Checks(place, keys, coverage);
         this.actions = new SimulatedActions(choices, place, checks, this);
         this.disturbances = new Disturbances(choices, this, place, checks, storeClock, storeFaults);
@@ -107,7 +115,12 @@ final class Simulation {
     private void addNodes(String writer) {
         int members = 1 + choices.next(2);
         boolean isCluster = members > 1 && choices.oneIn(hasIncrements ? 2 : 3);
-        SimulatedWriter plain = SimulatedWriter.choose(choices, writer, isCluster, keys.areUsed());
+        SimulatedWriter plain = SimulatedWriter.choose(
+                choices,
+                writer,
+                isCluster,
+                keys.areUsed(),
+                (boot, shard, path) -> checks.skips().opened(active, boot, shard, path));
         SimulatedWriter user = hasCalendar ? plain.withCalendar(choices) : plain;
         checks.contents().addWriter(user);
         Increments increments = hasIncrements ? Increments.choose(choices) : Increments.NEVER;
@@ -123,7 +136,7 @@ final class Simulation {
     }
 
     private SimulatedNode join(SimulatedWriter writer, NodeKeys own, Increments increments) {
-        SimulatedNode node = new SimulatedNode("n" + ++started, writer, new SimulatedClock(time), own, names);
+        SimulatedNode node = new SimulatedNode(this, "n" + ++started, writer, new SimulatedClock(time), own, names);
         node.increments = increments;
         nodes.add(node);
         return node;
@@ -138,6 +151,10 @@ final class Simulation {
         return keys;
     }
 
+    Disturbances disturbances() {
+        return disturbances;
+    }
+
     LostRecipients lostRecipients() {
         return lostRecipients;
     }
@@ -148,6 +165,16 @@ final class Simulation {
 
     boolean hasIncrements() {
         return hasIncrements;
+    }
+
+    /** Returns whether immutable files of tables change. */
+    boolean hasRot() {
+        return hasRot;
+    }
+
+    /** Returns whether jobs repeat failed requests in place. */
+    boolean hasRetries() {
+        return hasRetries;
     }
 
     Coverage coverage() {
@@ -173,9 +200,8 @@ final class Simulation {
         if (hasCalendar) {
             fillCalendar();
         }
-        if (hasIncrements) { // Later backups have something to share.
-            actions.backUpForRule(nodes.get(0));
-            runAtOnce(0);
+        if (hasIncrements) {
+            fillSeries(nodes.get(0));
         }
         actions.backUp(nodes.get(0)); // Both writers take part in each history.
         actions.backUp(nodes.get(nodes.size() - 1));
@@ -212,6 +238,20 @@ final class Simulation {
             runAtOnce(0);
             passTime();
         }
+    }
+
+    /** Gives later backups something to share and to skip. Encryption makes each night several times as expensive. */
+    private void fillSeries(SimulatedNode node) throws IOException {
+        isCalm = true;
+        Nights nights = new Nights(choices, this, actions, checks, node);
+        if (!keys.areUsed() && !node.writer.isCluster() && choices.oneIn(16)) {
+            overtaking.end();
+            nights.playMonth();
+        }
+        overtaking.beginRaces();
+        nights.play(keys.areUsed() ? 1 : 2 + choices.next(4));
+        overtaking.begin();
+        isCalm = false;
     }
 
     private void passTime() {
@@ -304,8 +344,8 @@ final class Simulation {
             SimulatedProcess.Work work) {
         SimulatedProcess process =
                 new SimulatedProcess(node, ++started + " on " + node + ": " + name, storeFaults, work);
-        store.setHook(
-                overtaking.watching(checks.watching(deleter.watching(process, this, checks), own), process, deleter));
+        store.setHook(overtaking.watching(
+                checks.watching(deleter.watching(process, this, checks), process, own), process, deleter));
         running.add(new Running(process, job, deleter));
         history.add("begin " + process + (keys.areUsed() ? " " + own : ""));
         return process;
@@ -317,6 +357,27 @@ final class Simulation {
         if (newest.isPresent() && choices.oneIn(4)) {
             disturbances.damage(newest.get());
             verifyAtOnce(node, newest.get().id());
+        }
+    }
+
+    /**
+     * Often lets a backup overtake the active process, and find changes in files that no later backup has as they were.
+     *
+     * @param deleted the first backup that the process deletes. Any but the newest may follow
+     */
+    void mayFindChange(SimulatedNode node, BackupId deleted) throws IOException {
+        List<Manifest> own = checks.backupsOf(node.writer.name());
+        for (Manifest backup : own) {
+            List<Manifest> newer =
+                    own.stream().filter(other -> Checks.isNewer(other, backup)).toList();
+            if (hasRot
+                    && (backup.id().equals(deleted) || !newer.isEmpty())
+                    && checks.changedFiles().hasLastCopy(backup.id(), node.boot(), newer)
+                    && !choices.oneIn(3)) {
+                actions.findChanges(node);
+                runAtOnce(0);
+                return;
+            }
         }
     }
 
@@ -350,6 +411,11 @@ final class Simulation {
                         && job.backup().equals(id));
     }
 
+    /** Returns the process that has its turn. */
+    SimulatedProcess active() {
+        return active;
+    }
+
     /** Returns whether the active process has met a fault. */
     boolean hadFault() {
         return active.hadFault();
@@ -367,7 +433,7 @@ final class Simulation {
      * other keys or another policy.
      */
     void mayKillForOtherSettings() {
-        if ((keys.areUsed() || hasIncrements) && choices.oneIn(2)) {
+        if (!isCalm && (keys.areUsed() || hasIncrements) && choices.oneIn(2)) {
             mayKill();
         }
     }
@@ -442,6 +508,9 @@ final class Simulation {
         lostRecipients.check();
         if (process.isEnded()) {
             running.remove(turn);
+            if (process.isDead()) {
+                process.node.restart(false);
+            }
             process.requireExpectedEnd();
             turn.job().filter(job -> job.continuesAfter(process)).ifPresent(this::repeat);
         }

@@ -21,6 +21,9 @@ class SimulatorTest {
 
     private static final int HISTORIES = 1_000;
 
+    /** As many as {@code .ci/run} plays. */
+    private static final int HISTORIES_FOR_COVERAGE = 500;
+
     private static final ExecutorService THREADS = threads();
 
     /** Returns virtual threads if the JDK has them. If one core runs all of them, a switch between two processes takes little time. */
@@ -69,7 +72,7 @@ class SimulatorTest {
                     Locale.ROOT, "%d histories, %.0f/s: %s; %s", histories, histories / seconds, coverage, faults));
         }
         assertThat(faults.total()).isGreaterThan(histories);
-        if (histories >= HISTORIES) {
+        if (histories >= HISTORIES_FOR_COVERAGE) {
             assertThat(Coverage.Event.values()).allMatch(event -> coverage.of(event) > 0);
         }
     }
@@ -122,17 +125,18 @@ class SimulatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                " 81 | is canceled after a crash, with a table in place",
-                " 50 | has lost its temporary name",
-                " 69 | is not on the disk",
-                " 14 | was found damaged meanwhile",
-                "  7 | continues with other recipients",
-                "  0 | Give all members the same recipients",
-                " 65 | cannot be read: bad sector",
-                " 74 | since member n2 has some",
-                "  7 | since the newest backup of this writer",
-                "  3 | since this node may replace the writer",
-                " 42 | This node cannot restore or test it"
+                " 61 | is canceled after a crash, with a table in place",
+                "139 | has lost its temporary name",
+                " 15 | is not on the disk",
+                "  5 | was found damaged meanwhile",
+                "  1 | continues with other recipients",
+                "  4 | Give all members the same recipients",
+                " 13 | cannot be read: bad sector",
+                " 66 | since member n2 has some",
+                "  3 | since the newest backup of this writer",
+                " 96 | since this node may replace the writer",
+                "  3 | This node cannot restore or test it",
+                " 26 | it has the earlier content"
             })
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
         assertThat(history(seed)).anyMatch(line -> line.contains(event));

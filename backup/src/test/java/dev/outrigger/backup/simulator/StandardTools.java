@@ -7,17 +7,22 @@ import com.exceptionfactory.jagged.RecipientStanzaReader;
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import com.github.luben.zstd.Zstd;
+import dev.outrigger.json.JsonReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 
-/** Reads a backup as an operator does with {@code age}, {@code zstd} and {@code tar}. Uses no code of the product. Stateless. */
+/** Reads a backup as an operator does with {@code age}, {@code zstd} and {@code tar}. Uses only the JSON reader of the product. Stateless. */
 final class StandardTools {
 
     private static final int BLOCK = 512;
@@ -65,9 +70,10 @@ final class StandardTools {
         }
     }
 
-    /** Returns the files of a tar by path, without those that describe it. */
+    /** Returns the files of a tar by path, without those that describe it. Checks their checksums. */
     static Map<String, String> extract(Object file, byte[] tar) {
         Map<String, String> files = new TreeMap<>();
+        List<String> checksums = new ArrayList<>();
         try {
             for (int at = 0; tar[at] != 0; ) {
                 String header = new String(tar, at, BLOCK, ISO_8859_1);
@@ -75,6 +81,11 @@ final class StandardTools {
                 int size = Integer.parseInt(header, SIZE_OFFSET, SIZE_OFFSET + SIZE_DIGITS, 8);
                 if (!path.startsWith("__outrigger_")) {
                     files.merge(path, new String(tar, at + BLOCK, size, UTF_8), String::concat);
+                    CRC32C crc = new CRC32C();
+                    crc.update(tar, at + BLOCK, size);
+                    checksums.add(HexFormat.of().toHexDigits((int) crc.getValue()));
+                } else if (path.startsWith("__outrigger_checksums")) {
+                    requireChecksums(file, Arrays.copyOfRange(tar, at + BLOCK, at + BLOCK + size), checksums);
                 }
                 at += BLOCK + (size + BLOCK - 1) / BLOCK * BLOCK;
             }
@@ -82,5 +93,11 @@ final class StandardTools {
             throw new Violation("a tar is malformed", file + ": " + e);
         }
         return files;
+    }
+
+    private static void requireChecksums(Object file, byte[] entry, List<String> expected) {
+        if (!JsonReader.object(entry).optionalStrings("crc32c").equals(Optional.of(expected))) {
+            throw new Violation("a tar has a wrong checksum", file);
+        }
     }
 }

@@ -19,6 +19,7 @@ final class StoreFaults {
     private final List<Step<?>> lateWrites = new ArrayList<>();
     private boolean unreachable;
     private Optional<Fault> planned = Optional.empty();
+    private Optional<Fault> atRecord = Optional.empty();
     private int operationsBefore;
     private int delay;
 
@@ -38,6 +39,11 @@ final class StoreFaults {
         this.delay = delay;
     }
 
+    /** Plans a fault for the next write of a change record, whichever process writes it. Random faults rarely meet one. */
+    void planAtRecord(Fault fault) {
+        atRecord = Optional.of(fault);
+    }
+
     void planNone() {
         planned = Optional.empty();
     }
@@ -46,10 +52,21 @@ final class StoreFaults {
         this.unreachable = unreachable;
     }
 
+    /** Returns whether an operation creates an object if its name is free. */
+    static boolean creates(Operation operation) {
+        return operation == Operation.COMMIT || operation == Operation.PUT_IF_ABSENT;
+    }
+
     /** Returns the fault that occurs at the next operation, if there is one. */
     Optional<Fault> next(Operation operation, String object) {
         if (unreachable) {
             return Optional.of(Fault.UNREACHABLE_STORE);
+        }
+        if (atRecord.isPresent() && ChangeChecks.isRecord(object) && WRITES.contains(operation)) {
+            Fault fault = atRecord.get();
+            atRecord = Optional.empty();
+            counts.add(fault);
+            return Optional.of(fault);
         }
         if (planned.isEmpty() || operationsBefore-- > 0) {
             return Optional.empty();

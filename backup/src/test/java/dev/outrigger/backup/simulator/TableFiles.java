@@ -1,5 +1,6 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.simulator.DiskFile.State;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
@@ -8,50 +9,99 @@ import java.util.TreeMap;
 /**
  * The files that each shard of a table has in a history with increments. Most of them stay equal from one backup to the next.
  *
- * @param contents by path
+ * @param byPath in the order of a tar
+ * @param changes so far, from which new inodes and times are made
  */
-record TableFiles(SortedMap<String, String> contents) {
+record TableFiles(SortedMap<String, DiskFile> byPath, int changes) {
 
-    static final TableFiles NONE = new TableFiles(new TreeMap<>());
+    static final TableFiles NONE = new TableFiles(new TreeMap<>(), 0);
 
-    private static final int MAX_FILES = 3;
+    private static final int MAX_FILES = 4;
 
-    /** Returns the first files of a table: one that has pieces of its own, and sometimes another one. */
+    private static final List<State> NEW_STATES = List.of(
+            State.AT_REST, State.AT_REST, State.UNDECLARED, State.OPEN, State.OPEN, State.IN_DOUBT, State.REWRITTEN);
+
+    /** Returns the first files of a table: two that have pieces of their own, and sometimes another one. */
     static TableFiles choose(Choices choices, int maxPieceBytes) {
-        TableFiles files = NONE.add(choices, maxPieceBytes / 4 + choices.next(maxPieceBytes));
-        return choices.oneIn(2) ? files.add(choices, choices.next(maxPieceBytes / 2)) : files;
+        TableFiles files = NONE.add(choices, maxPieceBytes / 4 + choices.next(maxPieceBytes), State.AT_REST)
+                .add(choices, maxPieceBytes / 4 + choices.next(maxPieceBytes / 4), choices.pick(NEW_STATES));
+        return choices.oneIn(2) ? files.add(choices, choices.next(maxPieceBytes / 2), State.AT_REST) : files;
     }
 
     /** Returns the files after one small change. */
     TableFiles change(Choices choices, int maxPieceBytes) {
-        if (contents.isEmpty()) {
+        if (byPath.isEmpty()) {
             return choose(choices, maxPieceBytes);
         }
-        SortedMap<String, String> next = new TreeMap<>(contents);
-        String path = choices.pick(List.copyOf(contents.keySet()));
-        String content = next.remove(path);
-        switch (choices.next(6)) {
-            case 0 -> next.put(path, content + text(choices, choices.next(maxPieceBytes / 2)));
-            case 1 -> next.put(newPath(choices), content);
-            case 2, 3 -> next.put(path, withOtherCharacter(choices, content));
-            case 4 -> { // Two files exchange their names.
-                String other = choices.pick(List.copyOf(contents.keySet()));
-                next.put(path, contents.get(other));
-                next.put(other, content);
-            }
-            default -> {
-                if (contents.size() < MAX_FILES) {
-                    return add(choices, choices.next(maxPieceBytes / 2));
-                }
-            }
+        String path = choices.pick(List.copyOf(byPath.keySet()));
+        DiskFile file = byPath.get(path);
+        if (file.state() == State.OPEN || file.state() == State.REWRITTEN) {
+            // Its writer goes on, and no identity shows that.
+            DiskFile written = file.with(withOtherMiddle(choices, file.content()));
+            return with(path, file.state() == State.OPEN && choices.oneIn(2) ? written : written.with(State.AT_REST));
         }
-        return new TableFiles(next);
+        return switch (choices.next(6)) {
+            case 0 -> with(path, written(file, file.content() + text(choices, choices.next(maxPieceBytes / 2))));
+            case 1 -> without(path).with(newPath(choices), file);
+            case 2, 3 -> with(path, replaced(choices, file));
+            case 4 -> { // Two files exchange their names.
+                String other = choices.pick(List.copyOf(byPath.keySet()));
+                yield with(path, byPath.get(other)).with(other, file);
+            }
+            default ->
+                byPath.size() < MAX_FILES
+                        ? add(choices, choices.next(maxPieceBytes / 2), choices.pick(NEW_STATES))
+                        : without(path);
+        };
     }
 
-    private TableFiles add(Choices choices, int length) {
-        SortedMap<String, String> next = new TreeMap<>(contents);
-        next.put(newPath(choices), text(choices, length));
-        return new TableFiles(next);
+    /** Returns the files after one of them has changed, and has kept its inode, length and time. Mostly its ends stay too. */
+    TableFiles rot(Choices choices) {
+        String path = choices.pick(List.copyOf(byPath.keySet()));
+        DiskFile file = byPath.get(path);
+        String content = withOtherMiddle(choices, file.content());
+        boolean atEnd = !content.isEmpty() && choices.oneIn(6);
+        return with(path, file.with(atEnd ? (char) ('A' + changes % 26) + content.substring(1) : content));
+    }
+
+    /** Returns the files after each has changed, and has kept its identity. */
+    TableFiles rotAll(Choices choices) {
+        SortedMap<String, DiskFile> next = new TreeMap<>(byPath);
+        next.replaceAll((path, file) -> file.with(withOtherMiddle(choices, file.content())));
+        return new TableFiles(next, changes + 1);
+    }
+
+    private DiskFile written(DiskFile file, String content) {
+        return new DiskFile(content, file.state(), file.inode(), now());
+    }
+
+    /** Returns another file of the same length and ends. It has either the old inode or the old time. */
+    private DiskFile replaced(Choices choices, DiskFile file) {
+        String content = withOtherMiddle(choices, file.content());
+        return choices.oneIn(2)
+                ? written(file, content)
+                : new DiskFile(content, file.state(), changes + 1, file.modified());
+    }
+
+    private TableFiles add(Choices choices, int length, State state) {
+        return with(newPath(choices), new DiskFile(text(choices, length), state, changes + 1, now()));
+    }
+
+    /** Leaves room for the times that a file has while it is rewritten. */
+    private int now() {
+        return 100 * (changes + 1);
+    }
+
+    private TableFiles with(String path, DiskFile file) {
+        SortedMap<String, DiskFile> next = new TreeMap<>(byPath);
+        next.put(path, file);
+        return new TableFiles(next, changes + 1);
+    }
+
+    private TableFiles without(String path) {
+        SortedMap<String, DiskFile> next = new TreeMap<>(byPath);
+        next.remove(path);
+        return new TableFiles(next, changes + 1);
     }
 
     private static String newPath(Choices choices) {
@@ -69,10 +119,11 @@ record TableFiles(SortedMap<String, String> contents) {
         return text.substring(0, length);
     }
 
-    private static String withOtherCharacter(Choices choices, String content) {
+    /** Changes a character between the ends, if there is one. */
+    private static String withOtherMiddle(Choices choices, String content) {
         char[] characters = content.toCharArray();
-        if (characters.length > 0) {
-            characters[choices.next(characters.length)] ^= 1;
+        if (characters.length > 2 * DiskFile.END) {
+            characters[DiskFile.END + choices.next(characters.length - 2 * DiskFile.END)] ^= 1;
         }
         return new String(characters);
     }

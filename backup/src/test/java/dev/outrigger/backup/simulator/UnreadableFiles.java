@@ -40,6 +40,14 @@ final class UnreadableFiles {
         return wasEver(name) && failures.get(name).untilStep() == FOR_EVER;
     }
 
+    boolean areNone() {
+        return failures.isEmpty();
+    }
+
+    boolean isNow(String name) {
+        return wasEver(name) && step < failures.get(name).untilStep();
+    }
+
     /** Otherwise a job may fail for a file that is readable again when the job looks closer. */
     boolean areAllForEver() {
         return failures.keySet().stream().allMatch(this::isForEver);
