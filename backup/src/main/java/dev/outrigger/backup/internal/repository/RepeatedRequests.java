@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.Retries.Tries;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
@@ -11,13 +12,13 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreProbe;
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats the requests of one job at one location, and tells an outage from a bad file. For that it has a <em>witness</em>: a manifest that
- * the job has read. The name of a manifest never becomes free, so a store that does not return it fails as a whole. Safe for use by many
- * threads.
+ * Repeats the requests of one job at one location, and tells an outage from a bad file. For that it has a <em>witness</em>: a backup whose
+ * manifest or lock the job has seen. A lock is removed only when there is a manifest, whose name never becomes free. So a store that returns
+ * neither fails as a whole. Safe for use by many threads.
  */
 final class RepeatedRequests implements Repeater {
 
@@ -25,7 +26,8 @@ final class RepeatedRequests implements Repeater {
     private final ObjectStore store;
     private final Retries retries;
 
-    private volatile @Nullable ObjectName witness;
+    /** The manifest of the witness, or its lock and then its manifest. */
+    private volatile List<ObjectName> witness = List.of();
 
     /** @param store that of the location, without retries */
     RepeatedRequests(Location location, ObjectStore store, Retries retries) {
@@ -38,7 +40,12 @@ final class RepeatedRequests implements Repeater {
     @Override
     public <T> T send(String kind, Request<T> request) throws IOException {
         try (Tries tries = begin(kind)) {
-            T result = repeat(tries, false, request);
+            T result = repeat(tries, false, again -> {
+                if (again) {
+                    requireWitness();
+                }
+                return request.send(again);
+            });
             tries.succeeded();
             return result;
         }
@@ -95,19 +102,23 @@ final class RepeatedRequests implements Repeater {
                 : e;
     }
 
-    /** Notes that the store has returned a file of the location. */
-    void returned(ObjectName name) {
-        if (witness == null
-                && RepositoryFile.parse(name)
-                        .filter(RepositoryFile.ManifestName.class::isInstance)
-                        .isPresent()) {
-            witness = name;
+    /** Notes that the store has returned or written a file of the location. */
+    void exists(ObjectName name) {
+        if (witness.size() == 1) {
+            return;
         }
+        RepositoryFile.parse(name).ifPresent(file -> {
+            if (file instanceof RepositoryFile.ManifestName) {
+                witness = List.of(name);
+            } else if (file instanceof RepositoryFile.LockName lock && witness.isEmpty()) {
+                witness = List.of(name, new BackupNames(lock.id()).manifest());
+            }
+        });
     }
 
     private boolean storeAnswers() throws IOException {
         try {
-            if (witness == null) {
+            if (witness.isEmpty()) {
                 store.list(StoreProbe.PREFIX, "", 1);
             }
             requireWitness();
@@ -117,13 +128,18 @@ final class RepeatedRequests implements Repeater {
         }
     }
 
-    /** While a disk is mounted again, its mount point is an empty directory. All files seem to be missing then. */
+    /** While a disk is mounted again, its mount point is an empty directory. All files seem to be missing then, and a write goes to another disk. */
     void requireWitness() throws IOException {
-        ObjectName known = witness;
-        if (known != null && store.read(known, 1).isEmpty()) {
+        List<ObjectName> known = witness;
+        for (ObjectName name : known) {
+            if (store.read(name, 1).isPresent()) {
+                return;
+            }
+        }
+        if (!known.isEmpty()) {
             throw new StoreException(
                     StoreException.Kind.WAIT,
-                    "the location has lost the file " + known + ". Check whether its disk is mounted",
+                    "the location has lost the file " + known.get(0) + ". Check whether its disk is mounted",
                     location,
                     null);
         }

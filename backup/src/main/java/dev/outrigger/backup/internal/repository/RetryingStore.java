@@ -71,7 +71,10 @@ final class RetryingStore implements ObjectStore {
 
     @Override
     public StoredObject putIfAbsent(ObjectName name, byte[] content) throws IOException {
-        return putOnce("write", name, out -> out.write(content), again -> store.putIfAbsent(name, content));
+        StoredObject written =
+                putOnce("write", name, out -> out.write(content), again -> store.putIfAbsent(name, content));
+        requests.exists(name);
+        return written;
     }
 
     /** A write whose reply was lost may have taken the name itself. */
@@ -133,7 +136,7 @@ final class RetryingStore implements ObjectStore {
     public Optional<byte[]> read(ObjectName name, int maxBytes) throws IOException {
         Optional<byte[]> content = requests.find("read " + name, again -> store.read(name, maxBytes));
         if (content.isPresent()) {
-            requests.returned(name);
+            requests.exists(name);
         }
         return content;
     }

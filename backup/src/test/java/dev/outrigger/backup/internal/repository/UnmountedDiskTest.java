@@ -48,6 +48,7 @@ class UnmountedDiskTest {
     private Path root;
     private ObjectStore plain;
     private ObjectStore store;
+    private ObjectStore newJob;
 
     @FunctionalInterface
     private interface Event {
@@ -80,7 +81,9 @@ class UnmountedDiskTest {
                 }
             }
         };
-        store = RetryingStore.of(location, plain, new Outages(ticker, Outages.MAX_DURATION).retries(JobControl.NONE));
+        Outages outages = new Outages(ticker, Outages.MAX_DURATION);
+        newJob = RetryingStore.of(location, plain, outages.retries(JobControl.NONE));
+        store = RetryingStore.of(location, plain, outages.retries(JobControl.NONE));
         store.read(MANIFEST, 100);
     }
 
@@ -111,6 +114,28 @@ class UnmountedDiskTest {
         events.put(5L, () -> Files.createDirectory(root));
 
         assertThat(store.status(FILE)).isPresent();
+    }
+
+    @Test
+    void theFirstBackupIsNotCommittedToAnEmptyMountPoint() throws IOException {
+        BackupNames names = new BackupNames(new BackupId("b2"));
+        newJob.putIfAbsent(names.lock(), CONTENT);
+        unmountFor(100);
+        events.put(5L, () -> Files.createDirectory(root));
+        newJob.putIfAbsent(names.manifest(), CONTENT);
+
+        assertThat(plain.list("", "", 10)).hasSize(3);
+    }
+
+    @Test
+    void aLockThatAManifestHasReplacedIsNoSignOfAnEmptyMountPoint() throws IOException {
+        BackupNames names = new BackupNames(new BackupId("b2"));
+        newJob.putIfAbsent(names.lock(), CONTENT);
+        plain.putIfAbsent(names.manifest(), CONTENT);
+        plain.delete(names.lock());
+        unmountFor(8);
+
+        assertThat(newJob.putIfAbsent(names.manifest(), CONTENT).bytes()).isEqualTo(CONTENT.length);
     }
 
     @Test
