@@ -9,6 +9,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.node.LocationCheck;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFaultException;
@@ -179,16 +181,45 @@ class ShortOutageTest {
     }
 
     @Test
-    void aFileThatNeverReadsIsInDoubtAfterHalfAMinute() {
+    void aFileThatNeverReadsIsInDoubtAfterTenMinutes() {
         node.backUp("b1");
         StoreException fault = new StoreFaultException("500 InternalError", OTHER, null);
         node.store().setHook(StoreHooks.unreadable("shard-0-users-b1.tar.zst", fault));
         String job = jobIdOf(node.post("/backups/b1/verify", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}"));
         Outage.awaitWaiting(() -> node.job(job));
-        node.clock.advance(Duration.ofSeconds(30));
+        node.clock.advance(Duration.ofMinutes(10));
 
         assertThat(node.await(job, "completed").object("result").string("status"))
                 .isEqualTo("damaged");
+    }
+
+    @Test
+    void aBackupWhoseSnapshotsForbidAWaitStillGetsPastAnUnreadableList() throws Exception {
+        node.close();
+        node.install(
+                        new TestSidecar(),
+                        builder -> builder.retryFor(Outages.MAX_DURATION)
+                                .policy(BackupPolicy.at(TestNode.TEST_LOCATION).incremental(5)))
+                .sidecar
+                .start();
+        node.await(jobIdOf(node.post("/backup?wait=0", backupRequest("b1", "\"rule\":\"default\""))), "completed");
+        StoreException fault = new StoreFaultException("500 InternalError", OTHER, null);
+        node.store().setHook(new Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.READ && name.startsWith("shard-0-users-b1")) {
+                    throw fault;
+                }
+            }
+        });
+        node.tables.usableBytes(10);
+        String job = jobIdOf(node.post("/backup?wait=0", backupRequest("b2", "\"rule\":\"default\"")));
+
+        JsonObject ended = await().until(
+                        () -> node.job(job),
+                        now -> now.longValue("waits") > 0 || now.string("state").equals("completed"));
+        assertThat(ended.longValue("waits")).isZero();
+        assertThat(ended.object("result").longValue("read_bytes")).isPositive();
     }
 
     @Test

@@ -14,11 +14,15 @@ public final class Outages {
     /** After this time a job ends its attempt, and waits without a thread. */
     public static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
+    /** What the tool gives a file that fails alone. It records no damage, and somebody waits for its result. */
+    private static final Duration MAX_FILE_FAULT_IN_TOOL = Duration.ofSeconds(30);
+
     /** Subjects can be files, which may be deleted before they are ever read. */
     private static final int MAX_SUBJECTS = 10_000;
 
     private final Ticker ticker;
     private final Duration limit;
+    private final Duration fileLimit;
 
     /** What has failed for the whole time, and has not succeeded since. */
     private final Set<Subject> lasting = ConcurrentHashMap.newKeySet();
@@ -30,10 +34,25 @@ public final class Outages {
      */
     record Subject(Location location, String kind) {}
 
-    /** @param limit how long requests are repeated; zero if they are not */
+    /**
+     * Creates the outages of a node. A file that fails alone gets the whole time too: an outage may spare a part of the store, or what a
+     * cache has.
+     *
+     * @param limit how long requests are repeated; zero if they are not
+     */
     public Outages(Ticker ticker, Duration limit) {
+        this(ticker, limit, limit);
+    }
+
+    private Outages(Ticker ticker, Duration limit, Duration fileLimit) {
         this.ticker = ticker;
         this.limit = limit;
+        this.fileLimit = fileLimit;
+    }
+
+    /** Returns the outages of the backup tool. */
+    public static Outages ofTool(Ticker ticker) {
+        return new Outages(ticker, MAX_DURATION, MAX_FILE_FAULT_IN_TOOL);
     }
 
     /** Returns the retries of one attempt at a job, which tell the job when it waits, and end when it must stop. */
@@ -47,6 +66,11 @@ public final class Outages {
 
     Duration limit() {
         return limit;
+    }
+
+    /** Returns how long the first file that fails alone may take to recover. Others get no time after it, since there may be thousands. */
+    Duration fileLimit() {
+        return fileLimit;
     }
 
     boolean isLasting(Subject subject) {

@@ -35,9 +35,6 @@ public final class Retries {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
-    /** How long the first file that fails alone may take to recover. Others get no time after it, since there may be thousands. */
-    private static final Duration MAX_FILE_FAULT = Duration.ofSeconds(30);
-
     /** How often a file that gets no time must fail alone. The first failure may have been the last moment of an outage. */
     private static final int FAILURES_ALONE = 2;
 
@@ -51,6 +48,9 @@ public final class Retries {
 
     private volatile boolean ended;
     private volatile boolean knowsBadFile;
+
+    /** Whether the job may go on, but not wait. */
+    private volatile boolean isAtLimit;
 
     // Guarded by this.
     private int waiting;
@@ -79,6 +79,19 @@ public final class Retries {
     }
 
     /**
+     * As {@link #onlyWhile}, for a limit that the next attempt may exceed too. A file that fails alone then counts as bad without a wait, or
+     * no attempt would get past it. Only for jobs that record no damage for such a file.
+     */
+    public Condition onlyWithin(Duration interval, BooleanSupplier isWithinLimit) {
+        return onlyWhile(interval, () -> {
+            if (!isWithinLimit.getAsBoolean()) {
+                isAtLimit = true;
+            }
+            return !isAtLimit;
+        });
+    }
+
+    /**
      * Begins the tries of one request.
      *
      * @param kind is the same for requests that an outage affects alike, also in another attempt
@@ -88,13 +101,13 @@ public final class Retries {
     }
 
     /** Returns when the outage has begun. */
-    private synchronized long join(StoreException failure) {
+    private synchronized long join(StoreException failure, long now) {
         if (waiting == 0) {
             control.waiting(failure.describe());
         }
         waiting++;
         if (outageBegan.isEmpty()) {
-            outageBegan = OptionalLong.of(ticker.nanoTime());
+            outageBegan = OptionalLong.of(now);
         }
         return outageBegan.getAsLong();
     }
@@ -110,9 +123,8 @@ public final class Retries {
         }
     }
 
-    /** Returns false if the retries end before the time has passed. */
-    private boolean sleep(long nanos) throws InterruptedIOException {
-        long end = ticker.nanoTime() + nanos;
+    /** Returns false if the retries end before that time. */
+    private boolean sleepUntil(long end) throws InterruptedIOException {
         try {
             while (mayWait()) {
                 long left = end - ticker.nanoTime();
@@ -187,6 +199,7 @@ public final class Retries {
         private long pauseNanos = FIRST_PAUSE.toNanos();
         private int failuresAlone;
         private long aloneSince;
+        private boolean hasFailedAlone;
 
         private Tries(Subject subject) {
             this.subject = subject;
@@ -195,6 +208,7 @@ public final class Retries {
         /** Waits after a failure of the whole store. Returns whether to try again. */
         public boolean awaitStore(StoreException failure) throws InterruptedIOException {
             failuresAlone = 0;
+            hasFailedAlone = false;
             if (ended) {
                 return false;
             }
@@ -211,25 +225,30 @@ public final class Retries {
             if (failuresAlone++ == 0) {
                 aloneSince = ticker.nanoTime();
             }
+            hasFailedAlone = false;
             boolean hasTime = !ended
                     && !knowsBadFile
                     && !outages.isLasting(subject)
-                    && ticker.nanoTime() - aloneSince < MAX_FILE_FAULT.toNanos()
+                    && ticker.nanoTime() - aloneSince < outages.fileLimit().toNanos()
                     && (since.isEmpty() || nanosLeft() > 0);
-            if (hasTime) {
-                return pause(failure);
+            if (hasTime && pause(failure)) {
+                return true;
+            }
+            if (ended && !isAtLimit) { // The file has not had its time, and gets it in the next attempt.
+                return false;
             }
             if (failuresAlone < FAILURES_ALONE) {
                 return true;
             }
             knowsBadFile = true;
+            hasFailedAlone = true;
             outages.failedForGood(subject, true);
             return false;
         }
 
         /** Tells whether the last failure was one of several in a row that concerned only the file, and no further try was due. */
         public boolean hasFailedAlone() {
-            return failuresAlone >= FAILURES_ALONE && knowsBadFile;
+            return hasFailedAlone;
         }
 
         private long nanosLeft() {
@@ -237,15 +256,16 @@ public final class Retries {
         }
 
         private boolean pause(StoreException failure) throws InterruptedIOException {
+            long now = ticker.nanoTime();
             if (since.isEmpty()) {
                 if (!mayWait()) {
                     return false;
                 }
-                since = OptionalLong.of(join(failure));
+                since = OptionalLong.of(join(failure, now));
             }
-            long nanos = Math.min(pauseNanos, nanosLeft());
+            long nanos = Math.min(pauseNanos, since.getAsLong() + outages.limit().toNanos() - now);
             pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE.toNanos());
-            return sleep(nanos);
+            return sleepUntil(now + nanos);
         }
 
         /** Records that a long request has got further than before. Its next failure is another outage. */

@@ -29,12 +29,12 @@ public record SnapshotSpace(RestoreTarget target) {
      * @param held returns the bytes that the snapshots use beside the tables; called by a thread that waits
      */
     public Retries.Condition limit(TaskId job, JobControl control, Callable<Long> held) {
-        return control.retries().onlyWhile(INTERVAL, () -> fits(job, held, "ends its attempt", ""));
+        return control.retries().onlyWithin(INTERVAL, () -> fits(job, held, "does not wait in place for its store", ""));
     }
 
     /** Tells whether a job may keep its snapshots for its next attempt. */
     boolean allowsKeeping(TaskId job, Callable<Long> held) {
-        return fits(job, held, "releases its snapshots", ". It writes the incomplete tables again");
+        return fits(job, held, "releases its snapshots while it waits", ". It writes the incomplete tables again");
     }
 
     private boolean fits(TaskId job, Callable<Long> exclusiveBytes, String reaction, String consequence) {
@@ -45,14 +45,14 @@ public record SnapshotSpace(RestoreTarget target) {
                 return true;
             }
             LOG.warn(
-                    "Backup job {} {} while it waits: the snapshots hold {} bytes, and {} are free{}",
+                    "Backup job {} {}: the snapshots hold {} bytes, and {} are free{}",
                     job,
                     reaction,
                     held,
                     usable,
                     consequence);
         } catch (Exception | OutOfMemoryError e) { // The host or its file system fails.
-            LOG.warn("Backup job {} {} while it waits, since the size of the snapshots is unknown", job, reaction, e);
+            LOG.warn("Backup job {} {}, since the size of the snapshots is unknown", job, reaction, e);
         }
         return false;
     }

@@ -201,7 +201,7 @@ class RetryingStoreTest {
     }
 
     @Test
-    void aThousandBadFilesCostHalfAMinuteInAll() {
+    void aThousandBadFilesCostTenMinutesInAll() {
         fail(FOR_EVER, fault, (operation, name) -> name.startsWith("bad-"));
         for (int attempt = 0; attempt < 2; attempt++) {
             for (int file = 0; file < 1_000; file++) {
@@ -211,15 +211,39 @@ class RetryingStoreTest {
             beginAttempt();
         }
 
+        assertThat(now()).isEqualTo(TEN_MINUTES);
+    }
+
+    @Test
+    void aFileThatFailsForMinutesIsRead() throws IOException {
+        memory.putIfAbsent(FILE, CONTENT);
+        fail(Duration.ofMinutes(9), fault, (operation, name) -> name.equals(FILE.value()));
+
+        assertThat(store.read(FILE, 100)).contains(CONTENT);
+    }
+
+    @Test
+    void theToolGivesABadFileOnlyHalfAMinute() {
+        fail(FOR_EVER, fault, (operation, name) -> name.equals(FILE.value()));
+        ObjectStore ofTool =
+                RetryingStore.of(LOCATION, memory, Outages.ofTool(ticker).retries(JobControl.NONE));
+
+        assertThatThrownBy(() -> ofTool.read(FILE)).isSameAs(fault);
         assertThat(now()).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(40));
     }
 
     @Test
-    void aFileThatFailsForSecondsIsRead() throws IOException {
-        memory.putIfAbsent(FILE, CONTENT);
-        fail(Duration.ofSeconds(8), fault, (operation, name) -> name.equals(FILE.value()));
+    void aJobThatHasGivenWayBlamesNoFile() {
+        fail(FOR_EVER, fault, (operation, name) -> name.startsWith("bad-"));
+        Retries.Condition condition = retries.onlyWhile(Duration.ZERO, () -> false);
+        try (condition) {
+            for (int file = 0; file < 3; file++) {
+                ObjectName name = new ObjectName("bad-" + file);
+                StoreException failure = catchThrowableOfType(StoreException.class, () -> store.read(name));
 
-        assertThat(store.read(FILE, 100)).contains(CONTENT);
+                assertThat(failure.mayConcernOneObject()).isFalse();
+            }
+        }
     }
 
     @Test

@@ -49,7 +49,7 @@ record Invocation(
                 new FileOutputStream(FileDescriptor.out),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8),
                 !"dumb".equals(System.getenv("TERM")) && errorsGoToTerminal(),
-                new Outages(System::nanoTime, Outages.MAX_DURATION));
+                Outages.ofTool(System::nanoTime));
     }
 
     /** Returns a command of the tool as a shell needs it. */
