@@ -263,7 +263,8 @@ public final class Retries {
                 }
                 since = OptionalLong.of(join(failure, now));
             }
-            long nanos = Math.min(pauseNanos, since.getAsLong() + outages.limit().toNanos() - now);
+            long nanos =
+                    Math.min(pauseNanos, since.getAsLong() + outages.limit().toNanos() - now);
             pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE.toNanos());
             return sleepUntil(now + nanos);
         }

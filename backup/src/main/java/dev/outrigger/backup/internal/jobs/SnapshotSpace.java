@@ -29,7 +29,8 @@ public record SnapshotSpace(RestoreTarget target) {
      * @param held returns the bytes that the snapshots use beside the tables; called by a thread that waits
      */
     public Retries.Condition limit(TaskId job, JobControl control, Callable<Long> held) {
-        return control.retries().onlyWithin(INTERVAL, () -> fits(job, held, "does not wait in place for its store", ""));
+        return control.retries()
+                .onlyWithin(INTERVAL, () -> fits(job, held, "does not wait in place for its store", ""));
     }
 
     /** Tells whether a job may keep its snapshots for its next attempt. */

@@ -231,7 +231,8 @@ class SinglePiecesTest {
         markDeleted("b1");
         Set<String> before = stored();
         PieceStore pieces = location.repository(location.store).pieces();
-        SeriesId series = PieceName.parsePath(before.iterator().next()).orElseThrow().series();
+        SeriesId series =
+                PieceName.parsePath(before.iterator().next()).orElseThrow().series();
         Step hideMembers = () -> {
             for (SeriesFile.Member member : pieces.members(List.of(series))) {
                 location.store.pieces().delete(member.file());
