@@ -144,6 +144,10 @@ class BitRotTest {
                             .message()
                             .orElseThrow())
                     .contains("file 1.segment of table upper, shard 2, has changed on node n3", "keeps backup b2");
+            String next = coordinator.post("/backup", TestNode.backupRequest("b4", "\"rule\":\"default\""));
+            assertThat(Long.parseLong(next.replaceFirst("(?s).*\"read_bytes\":(\\d+).*", "$1")))
+                    .as("the table is read in full")
+                    .isGreaterThanOrEqualTo(Operator.LARGE.length());
         }
     }
 

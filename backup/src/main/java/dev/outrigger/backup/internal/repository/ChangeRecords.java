@@ -61,6 +61,9 @@ public final class ChangeRecords {
             writer = findWriter(files.foundBy()).orElse(writer);
             entries = repository.index().entries(writer);
         }
+        if (!writer.equals(files.writer())) {
+            written.redirected(files.writer(), writer);
+        }
         // The backup that has found the change has the new content, even if an earlier attempt of it had the old one.
         List<IndexEntry> others = entries.stream()
                 .filter(entry -> !entry.id().equals(files.foundBy()))
@@ -83,9 +86,11 @@ public final class ChangeRecords {
         return writers.stream().findFirst().map(encoded -> new WriterName(URLDecoder.decode(encoded, UTF_8)));
     }
 
-    /** Tells whether a table has a record. Sends one listing, and reads no record. */
+    /** Tells whether a table has a record, also where this process has filed the writer's records under another. Reads no record. */
     public boolean has(WriterName writer, TableName table) throws IOException {
-        return !list(writer, table).isEmpty();
+        Optional<WriterName> other = written.redirection(writer);
+        return !list(writer, table).isEmpty()
+                || (other.isPresent() && !list(other.get(), table).isEmpty());
     }
 
     /** Lists the records of a writer, ascending by table and earlier backup. */

@@ -1,6 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.names.ChangeRecordName;
+import dev.outrigger.backup.internal.names.WriterName;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import java.util.Optional;
 final class WrittenChanges {
 
     private final Map<ChangeRecordName, ChangeRecord> latest = new LinkedHashMap<>(); // guarded by this
+    private final Map<WriterName, WriterName> redirections = new HashMap<>(); // guarded by this
     private long count; // guarded by this
 
     synchronized void add(ChangeRecordName name, ChangeRecord record) {
@@ -24,6 +27,15 @@ final class WrittenChanges {
 
     synchronized Optional<ChangeRecord> get(ChangeRecordName name) {
         return Optional.ofNullable(latest.get(name));
+    }
+
+    /** Notes that a record of one writer has gone under the name of another. */
+    synchronized void redirected(WriterName from, WriterName to) {
+        redirections.put(from, to);
+    }
+
+    synchronized Optional<WriterName> redirection(WriterName from) {
+        return Optional.ofNullable(redirections.get(from));
     }
 
     synchronized long count() {
