@@ -242,7 +242,9 @@ public final class Retries {
             }
             knowsBadFile = true;
             hasFailedAlone = true;
-            outages.failedForGood(subject, true);
+            if (!isAtLimit) { // Otherwise the file has not had its time, and a verification must still give it.
+                outages.failedForGood(subject, true);
+            }
             return false;
         }
 

@@ -233,6 +233,19 @@ class RetryingStoreTest {
     }
 
     @Test
+    void aBackupThatMayNotWaitTakesNoTimeFromTheNextVerification() throws IOException {
+        memory.putIfAbsent(FILE, CONTENT);
+        fail(Duration.ofMinutes(1), fault, (operation, name) -> name.equals(FILE.value()));
+        Retries.Condition limit = retries.onlyWithin(Duration.ZERO, () -> false);
+        try (limit) {
+            assertThatThrownBy(() -> store.read(FILE, 100)).isSameAs(fault);
+        }
+        beginAttempt();
+
+        assertThat(store.read(FILE, 100)).contains(CONTENT);
+    }
+
+    @Test
     void aJobThatHasGivenWayBlamesNoFile() {
         fail(FOR_EVER, fault, (operation, name) -> name.startsWith("bad-"));
         Retries.Condition condition = retries.onlyWhile(Duration.ZERO, () -> false);
