@@ -52,6 +52,9 @@ public final class Retries {
     /** Whether the job may go on, but not wait. */
     private volatile boolean isAtLimit;
 
+    /** Is read without the lock, which is held while the job's log is written. */
+    private volatile boolean isWaiting;
+
     // Guarded by this.
     private int waiting;
     private OptionalLong outageBegan = OptionalLong.empty();
@@ -100,9 +103,15 @@ public final class Retries {
         return new Tries(new Subject(location, kind));
     }
 
+    /** Tells whether a request of the attempt has failed, and is being repeated. */
+    public boolean isWaiting() {
+        return isWaiting;
+    }
+
     /** Returns when the outage has begun. */
     private synchronized long join(StoreException failure, long now) {
         if (waiting == 0) {
+            isWaiting = true;
             control.waiting(failure.describe());
         }
         waiting++;
@@ -119,6 +128,7 @@ public final class Retries {
             outageBegan = OptionalLong.empty();
         }
         if (waiting == 0) {
+            isWaiting = false;
             control.resumed();
         }
     }

@@ -47,7 +47,7 @@ final class RepeatedListing implements Visitor {
     private void run(RepeatedRequests requests, Listing listing) throws IOException {
         while (true) {
             try {
-                if (isRepeated) {
+                if (requests.mayBeUnmounted(isRepeated)) {
                     requests.requireWitness();
                 }
                 listing.forEach(this);

@@ -41,7 +41,7 @@ final class RepeatedRequests implements Repeater {
     public <T> T send(String kind, Request<T> request) throws IOException {
         try (Tries tries = begin(kind)) {
             T result = repeat(tries, false, again -> {
-                if (again) {
+                if (mayBeUnmounted(again)) {
                     requireWitness();
                 }
                 return request.send(again);
@@ -64,12 +64,17 @@ final class RepeatedRequests implements Repeater {
     <T> Optional<T> find(String kind, Request<Optional<T>> request) throws IOException {
         return ask(kind, again -> {
             Optional<T> found = request.send(again);
-            if (again && found.isEmpty()) {
+            if (found.isEmpty() && mayBeUnmounted(again)) {
                 requireWitness();
                 return request.send(true); // The disk may have come back between the two requests.
             }
             return found;
         });
+    }
+
+    /** A first try is in doubt too while another thread waits. */
+    boolean mayBeUnmounted(boolean again) {
+        return again || retries.isWaiting();
     }
 
     Tries begin(String kind) {

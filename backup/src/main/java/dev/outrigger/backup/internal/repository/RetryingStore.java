@@ -144,7 +144,7 @@ final class RetryingStore implements ObjectStore {
     @Override
     public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
         return requests.ask("list " + prefix, again -> {
-            if (again) {
+            if (requests.mayBeUnmounted(again)) {
                 requests.requireWitness();
             }
             return store.list(prefix, after, limit);

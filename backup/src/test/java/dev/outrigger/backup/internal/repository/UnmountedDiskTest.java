@@ -127,6 +127,28 @@ class UnmountedDiskTest {
         assertThat(plain.list("", "", 10)).hasSize(3);
     }
 
+    /** The ticker stands in for another thread, whose first try comes while a request waits. */
+    @Test
+    void anotherThreadWritesNothingIntoAnEmptyMountPoint() throws IOException {
+        unmountFor(100);
+        events.put(5L, () -> Files.createDirectory(root));
+        events.put(6L, () -> store.putIfAbsent(FILE, CONTENT));
+        store.status(MANIFEST);
+
+        assertThat(nanos).isGreaterThan(Duration.ofSeconds(100).toNanos());
+        assertThat(plain.read(FILE, 100)).isPresent();
+    }
+
+    @Test
+    void anotherThreadMissesNoFileInAnEmptyMountPoint() throws IOException {
+        plain.putIfAbsent(FILE, CONTENT);
+        unmountFor(100);
+        events.put(5L, () -> Files.createDirectory(root));
+        events.put(6L, () -> assertThat(store.status(FILE)).isPresent());
+
+        assertThat(store.status(MANIFEST)).isPresent();
+    }
+
     @Test
     void aLockThatAManifestHasReplacedIsNoSignOfAnEmptyMountPoint() throws IOException {
         BackupNames names = new BackupNames(new BackupId("b2"));
