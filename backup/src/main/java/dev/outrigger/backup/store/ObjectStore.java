@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 
 /**
  * The objects at one location. Names have no directories.
@@ -220,6 +221,14 @@ public interface ObjectStore extends AutoCloseable {
      * be left out. By default all are: in a directory, a listing costs more than those calls.
      */
     default void forEachReadable(String prefix, Visitor visitor) throws IOException {}
+
+    /**
+     * Returns a function that finds readable objects at less cost than {@link #status}, in a store that has no cheap listing. Its answers
+     * are no older than this call. It may miss any object, and reports no failure. By default it misses all.
+     */
+    default Function<ObjectName, Optional<StoredObject>> quickLookup() {
+        return name -> Optional.empty();
+    }
 
     /**
      * Returns the directories or prefixes directly below this location, in no order. Leaves out those whose names no location can have.

@@ -3,7 +3,6 @@ package dev.outrigger.backup.simulator;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.simulator.ShardReading.Key;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.MemoryStore.Step;
@@ -33,7 +32,7 @@ final class ChangeChecks {
     private final Coverage coverage;
 
     /** What each boot must know: the files in the last backup that it has committed of each shard. */
-    private final Map<Boot, Map<Key, Copy>> known = new HashMap<>();
+    private final Map<Boot, Map<ShardReading.Key, Copy>> known = new HashMap<>();
 
     private final Map<Inode, String> lastRead = new HashMap<>();
 
@@ -52,7 +51,7 @@ final class ChangeChecks {
     private final Map<BackupId, Long> committedAt = new HashMap<>();
 
     /** The content of the files in each backup that was ever committed. */
-    private final Map<BackupId, Map<Key, String>> contents = new HashMap<>();
+    private final Map<BackupId, Map<ShardReading.Key, String>> contents = new HashMap<>();
 
     /** The records that exist. */
     private final Map<String, Recorded> records = new TreeMap<>();
@@ -63,7 +62,7 @@ final class ChangeChecks {
     private Optional<Violation> violation = Optional.empty();
 
     /** A file that a boot has read, whatever its ends are. A node may report a change of those too. */
-    private record Inode(Boot boot, Key file) {
+    private record Inode(Boot boot, ShardReading.Key file) {
 
         static Inode of(ShardReading reading, DiskFile file) {
             return new Inode(
@@ -73,7 +72,7 @@ final class ChangeChecks {
     }
 
     /** A file in a backup. */
-    private record Copy(BackupId backup, Key file, String content) {}
+    private record Copy(BackupId backup, ShardReading.Key file, String content) {}
 
     /** @param earlier the copies that differ from what its writer has read */
     private record Recorded(long time, List<Copy> earlier) {}
@@ -169,14 +168,14 @@ final class ChangeChecks {
         }
     }
 
-    private Map<Key, Copy> knownTo(Boot boot) {
+    private Map<ShardReading.Key, Copy> knownTo(Boot boot) {
         return known.computeIfAbsent(boot, any -> new HashMap<>());
     }
 
     /** Called when a shard is at the location. Its boot may forget the files that the shard does not have. */
     void written(SimulatedProcess process, ShardReading reading) {
         writerBegun.put(reading, begun.get(process));
-        Set<Key> present = reading.shard.files().values().stream()
+        Set<ShardReading.Key> present = reading.shard.files().values().stream()
                 .filter(reading::mayRemember)
                 .map(reading::key)
                 .collect(Collectors.toSet());
@@ -215,7 +214,7 @@ final class ChangeChecks {
             requireFullReading(backup, reading);
         }
         reading.shard.files().forEach((path, file) -> {
-            Key key = reading.key(file);
+            ShardReading.Key key = reading.key(file);
             contents.computeIfAbsent(backup.id(), any -> new HashMap<>()).put(key, stored.get(path));
             if (!stored.get(path).equals(lastRead.get(Inode.of(reading, file)))) {
                 return; // A later backup has overtaken this one.

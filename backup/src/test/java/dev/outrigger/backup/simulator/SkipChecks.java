@@ -1,7 +1,6 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.simulator.ShardReading.Key;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.MemoryStore.Step;
@@ -44,7 +43,7 @@ final class SkipChecks {
 
     private long openings;
 
-    private record Known(Boot boot, Key file) {}
+    private record Known(Boot boot, ShardReading.Key file) {}
 
     SkipChecks(ChangeChecks changes, Coverage coverage) {
         this.changes = changes;
@@ -52,6 +51,7 @@ final class SkipChecks {
     }
 
     /** Called when a process opens a file of a snapshot. */
+    @SuppressWarnings("ReferenceEquality") // Another snapshot of the same shard is another reading.
     void opened(SimulatedProcess process, Boot boot, ShardState shard, String path) {
         ShardReading reading = running.compute(
                 process, (any, last) -> last != null && last.shard == shard ? last : new ShardReading(boot, shard));

@@ -6,7 +6,9 @@ import dev.outrigger.backup.internal.archive.tar.Digests;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RunId;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoredObject;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +18,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Learns from listings which pieces of one shard are unchanged. One request covers 1,000 pieces.
@@ -25,7 +29,7 @@ import java.util.Optional;
  * {@link Spool}, so the memory does not depend on their number. Used by one thread.
  *
  * <p>A listing does not confirm a piece of the classes GLACIER, DEEP_ARCHIVE and INTELLIGENT_TIERING. In a directory
- * the writer asks for each piece, because each listing would read the whole directory.
+ * each piece is looked up by its name, because each listing would read the whole directory.
  */
 final class ListedPieces implements Closeable {
 
@@ -39,6 +43,9 @@ final class ListedPieces implements Closeable {
     private final JobControl control;
     private final MessageDigest sha256 = Digests.sha256();
     private final Map<RunId, Range> runs = new HashMap<>();
+
+    /** Null until the first piece is needed. */
+    private @Nullable Function<ObjectName, Optional<StoredObject>> lookup;
 
     /** The entries of one run, in the order of their names. The end is exclusive. */
     private record Range(long from, long to) {}
@@ -55,6 +62,20 @@ final class ListedPieces implements Closeable {
      * tells what has become of it: a listing may lack new pieces.
      */
     boolean confirm(Piece piece) throws IOException {
+        return isListed(piece) || isFound(piece);
+    }
+
+    private boolean isFound(Piece piece) {
+        if (lookup == null) {
+            lookup = store.quickLookup();
+        }
+        return lookup.apply(piece.name().file())
+                .filter(found ->
+                        found.bytes() == piece.bytes() && Piece.versionOf(found).equals(piece.version()))
+                .isPresent();
+    }
+
+    private boolean isListed(Piece piece) throws IOException {
         PieceName name = piece.name();
         Range run = runs.get(name.run());
         if (run == null) {

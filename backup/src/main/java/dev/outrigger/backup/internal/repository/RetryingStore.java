@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The store as one attempt at a job sees it: a request that meets an outage is repeated in place, as long as the {@link Retries} allow. Its
@@ -175,6 +176,11 @@ final class RetryingStore implements ObjectStore {
     @Override
     public void forEachReadable(String prefix, Visitor visitor) throws IOException {
         RepeatedListing.run(requests, prefix, each -> store.forEachReadable(prefix, each), visitor);
+    }
+
+    @Override
+    public Function<ObjectName, Optional<StoredObject>> quickLookup() {
+        return store.quickLookup();
     }
 
     @Override

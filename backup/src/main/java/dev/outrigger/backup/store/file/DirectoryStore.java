@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -129,6 +130,24 @@ public final class DirectoryStore implements ObjectStore {
                 Access.READ,
                 () -> FileVersion.of(currentDirectory().resolve(name.value()))
                         .map(version -> version.toStoredObject(name)));
+    }
+
+    /** Resolves and revalidates the directory only once, since that costs ten times as much as the lookup of a name. */
+    @Override
+    public Function<ObjectName, Optional<StoredObject>> quickLookup() {
+        Path directory;
+        try {
+            directory = call(Access.READ, this::currentDirectory);
+        } catch (IOException e) {
+            return ObjectStore.super.quickLookup();
+        }
+        return name -> {
+            try {
+                return FileVersion.of(directory.resolve(name.value())).map(version -> version.toStoredObject(name));
+            } catch (IOException e) {
+                return Optional.empty();
+            }
+        };
     }
 
     @Override

@@ -9,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -37,12 +36,14 @@ record FileVersion(long bytes, Instant modified, String key) {
 
     /** Returns {@code 17} of {@code (dev=fe01,ino=17)}. The device number may change with a restart. */
     private static String inode(String fileKey) {
-        return fileKey.replaceAll(".*ino=|\\)", "");
+        int label = fileKey.lastIndexOf("ino=");
+        return fileKey.substring(label < 0 ? 0 : label + "ino=".length()).replace(")", "");
     }
 
     StoredObject toStoredObject(ObjectName name) {
-        String version =
-                String.format(Locale.ROOT, "%d-%d.%09d-%s", bytes, modified.getEpochSecond(), modified.getNano(), key);
+        // Nine digits, without String.format: a backup needs the version of every piece several times.
+        String nanos = Integer.toString(1_000_000_000 + modified.getNano()).substring(1);
+        String version = bytes + "-" + modified.getEpochSecond() + "." + nanos + "-" + key;
         return new StoredObject(name, bytes, version);
     }
 }

@@ -25,7 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -68,6 +70,22 @@ class DirectoryStoreTest extends ObjectStoreContract {
                 location,
                 AllowedLocations.of(List.of(location)),
                 any -> assertThat(atServer.renameTo(file.toFile())).isTrue());
+    }
+
+    @Test
+    void aQuickLookupSeesTheSameAsARequest() throws IOException {
+        try (ObjectStore store = open()) {
+            assertThat(store.quickLookup().apply(NAME)).isEmpty();
+            store.putIfAbsent(NAME, HELLO);
+            Path file = directory.resolve(NAME.value());
+            Files.setLastModifiedTime(file, FileTime.from(Instant.ofEpochSecond(17, 5_000_000)));
+
+            assertThat(store.quickLookup().apply(NAME))
+                    .isEqualTo(store.stat(NAME))
+                    .hasValueSatisfying(found -> assertThat(found.version()).matches("5-17\\.005000000-\\w+"));
+            Files.delete(file);
+            assertThat(store.quickLookup().apply(NAME)).isEmpty();
+        }
     }
 
     @Test
