@@ -13,6 +13,7 @@ import dev.outrigger.backup.store.StoredObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -105,7 +106,11 @@ final class PieceChecks {
         } else {
             Piece piece = Piece.parse(path);
             byte[] content = store.read(piece.file(), MAX_BYTES).orElseThrow();
-            if (written.put(piece, new Written(store.stat(piece.file()).orElseThrow(), content)) != null) {
+            Written earlier =
+                    written.put(piece, new Written(store.stat(piece.file()).orElseThrow(), content));
+            // A write that was repeated can still arrive after the piece has been removed. The piece is then back, and
+            // as unused as before.
+            if (earlier != null && !Arrays.equals(earlier.content(), content)) {
                 throw new Violation("the name of a piece is written twice", piece);
             }
             existing.put(piece.file(), piece);

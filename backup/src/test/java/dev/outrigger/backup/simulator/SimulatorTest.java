@@ -142,6 +142,12 @@ class SimulatorTest {
         assertThat(history(seed)).anyMatch(line -> line.contains(event));
     }
 
+    /** The first try of a write arrives after a cleanup has removed the piece of the second. The event shows that the history is still that one. */
+    @Test
+    void aPieceThatALateWriteBringsBackIsRemovedAgain() throws IOException {
+        assertThat(history(37_469_066_435_175L)).contains("PAUSED_PROCESS 63 on n49: record a restore");
+    }
+
     private static List<String> history(long seed) throws IOException {
         Simulation simulation = new Simulation(Choices.of(seed), THREADS);
         simulation.run();
