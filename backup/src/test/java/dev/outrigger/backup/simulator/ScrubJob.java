@@ -107,6 +107,8 @@ final class ScrubJob extends SimulatedJob {
         private boolean isUndisturbed(String series) {
             return backups.equals(checks.backups())
                     && gone.equals(checks.gone())
+                    && damaged.keySet().stream()
+                            .allMatch(id -> checks.damagedFiles(id).equals(damaged.get(id)))
                     && !checks.pieces().markedSeries().contains(series)
                     && checks.damage().unreadable.areNone();
         }
