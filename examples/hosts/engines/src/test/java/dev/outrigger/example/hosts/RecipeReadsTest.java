@@ -58,7 +58,9 @@ class RecipeReadsTest {
     private double readShare(Engine engine) throws Exception {
         BusyStore store = new BusyStore(engine, directory.resolve("data"));
         BackupReads reads = new BackupReads(
-                directory.resolve("data"), MEGABYTES, List.of(ProcessHandle.current().pid()));
+                directory.resolve("data"),
+                MEGABYTES,
+                List.of(ProcessHandle.current().pid()));
         try (EngineNode node = EngineNode.start(engine.recipe(store), directory)) {
             store.open();
             try {
