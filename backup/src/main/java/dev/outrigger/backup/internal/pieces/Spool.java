@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.pieces;
 
+import dev.outrigger.backup.internal.disk.UnnamedFiles;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.file.internal.FileFailures;
 import java.io.Closeable;
@@ -7,14 +8,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A list or a listing: in memory, or in a temporary file once it is long. The file has no name, so a crash leaves nothing. Used by one thread. */
+/** A list or a listing: in memory, or in a temporary file once it is long. Used by one thread. */
 final class Spool implements Closeable {
 
     private static final int MAX_BYTES_IN_MEMORY = 256 << 10;
@@ -48,25 +46,13 @@ final class Spool implements Closeable {
     private void appendToFile(byte[] line) throws IOException {
         try {
             if (file == null) {
-                Files.createDirectories(directory);
-                file = FileChannel.open(
-                        directory.resolve(UUID.randomUUID() + ".list"),
-                        StandardOpenOption.CREATE_NEW,
-                        StandardOpenOption.READ,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.DELETE_ON_CLOSE);
-                write(file, ByteBuffer.wrap(memory, 0, (int) length));
+                file = UnnamedFiles.create(directory, ".list");
+                UnnamedFiles.write(file, ByteBuffer.wrap(memory, 0, (int) length), 0);
                 memory = new byte[0];
             }
-            write(file, ByteBuffer.wrap(line));
+            UnnamedFiles.write(file, ByteBuffer.wrap(line), length);
         } catch (IOException e) {
             throw StoreException.of(SUBJECT, FileFailures.at(directory, e));
-        }
-    }
-
-    private static void write(FileChannel channel, ByteBuffer bytes) throws IOException {
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
         }
     }
 
@@ -78,11 +64,7 @@ final class Spool implements Closeable {
         }
         ByteBuffer bytes = ByteBuffer.allocate(count);
         try {
-            while (bytes.hasRemaining()) {
-                if (file.read(bytes, position + bytes.position()) < 0) {
-                    throw new IOException("a temporary file was cut");
-                }
-            }
+            UnnamedFiles.read(file, bytes, position);
         } catch (IOException e) {
             throw StoreException.of(SUBJECT, FileFailures.at(directory, e));
         }

@@ -1,21 +1,17 @@
 package dev.outrigger.backup.internal.verify;
 
+import dev.outrigger.backup.internal.disk.UnnamedFiles;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.UUID;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash table from SHA-256 digests to positive numbers: in memory, or in a temporary file once it is large. The file
- * has no name, so a crash leaves nothing.
+ * A hash table from SHA-256 digests to positive numbers: in memory, or in a temporary file once it is large.
  *
  * <p>The first bits of a digest select its page, so an access costs one read. If a page is full, all pages are split
  * by the next bit, in one pass. Used by one thread at a time, and not after a failure.
@@ -90,13 +86,7 @@ final class DigestTable implements Closeable {
     }
 
     private void moveToFile() throws IOException {
-        Files.createDirectories(directory);
-        file = FileChannel.open(
-                directory.resolve(UUID.randomUUID() + ".list"),
-                StandardOpenOption.CREATE_NEW,
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE);
+        file = UnnamedFiles.create(directory, ".list");
         store(0, memory);
         memory = new byte[0];
     }
@@ -106,12 +96,7 @@ final class DigestTable implements Closeable {
             page.put(0, memory, (int) index * PAGE_BYTES, PAGE_BYTES);
             return;
         }
-        page.clear();
-        while (page.hasRemaining()) {
-            if (file.read(page, index * PAGE_BYTES + page.position()) < 0) {
-                throw new EOFException("a temporary file was cut");
-            }
-        }
+        UnnamedFiles.read(file, page.clear(), index * PAGE_BYTES);
     }
 
     private void store(long index, byte[] pages) throws IOException {
@@ -119,10 +104,7 @@ final class DigestTable implements Closeable {
             System.arraycopy(pages, 0, memory, (int) index * PAGE_BYTES, pages.length);
             return;
         }
-        ByteBuffer bytes = ByteBuffer.wrap(pages);
-        while (bytes.hasRemaining()) {
-            file.write(bytes, index * PAGE_BYTES + bytes.position());
-        }
+        UnnamedFiles.write(file, ByteBuffer.wrap(pages), index * PAGE_BYTES);
     }
 
     @Override

@@ -1,11 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.UnnamedFiles;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.file.internal.FileFailures;
@@ -14,12 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.UUID;
 
-/** A part in a temporary file. On Unix the file has no name once it is open, so nothing is left if the process dies. */
+/** A part in a temporary file. */
 final class SpooledPart extends PartBuffer {
 
     static final String SUFFIX = ".part";
@@ -42,10 +35,7 @@ final class SpooledPart extends PartBuffer {
      */
     static SpooledPart create(long capacity, Path directory) throws IOException {
         try {
-            Files.createDirectories(directory);
-            FileChannel file = FileChannel.open(
-                    directory.resolve(UUID.randomUUID() + SUFFIX), Set.of(CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE));
-            return new SpooledPart(capacity, directory, file);
+            return new SpooledPart(capacity, directory, UnnamedFiles.create(directory, SUFFIX));
         } catch (IOException e) {
             throw failure(directory, e);
         }
@@ -64,12 +54,8 @@ final class SpooledPart extends PartBuffer {
 
     @Override
     void store(byte[] source, int offset, int count, long position) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(source, offset, count);
-        long at = position;
         try {
-            while (bytes.hasRemaining()) {
-                at += file.write(bytes, at);
-            }
+            UnnamedFiles.write(file, ByteBuffer.wrap(source, offset, count), position);
         } catch (IOException e) {
             throw failure(directory, e);
         }
