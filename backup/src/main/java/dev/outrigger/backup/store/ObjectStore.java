@@ -37,7 +37,7 @@ public interface ObjectStore extends AutoCloseable {
     ObjectSink create(ObjectName name, long maxBytes) throws IOException;
 
     /** Begins to write an object as {@link #create(ObjectName, long)} does. The sink repeats those of its requests that it can. */
-    default ObjectSink create(ObjectName name, long maxBytes, Repeater repeater) throws IOException {
+    default ObjectSink create(ObjectName name, long maxBytes, RequestRepeater repeater) throws IOException {
         return create(name, maxBytes);
     }
 

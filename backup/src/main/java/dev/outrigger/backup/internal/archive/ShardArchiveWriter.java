@@ -81,22 +81,22 @@ public final class ShardArchiveWriter {
      */
     public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files)
             throws IOException, InterruptedException {
-        return write(out, header, files, FileShortcut.NONE);
+        return write(out, header, files, FileSkipping.NONE);
     }
 
-    /** Writes an archive, and shows each file to a shortcut. That cannot skip any, since it has no access to the tar. */
-    public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files, FileShortcut shortcut)
+    /** Writes an archive, and shows each file to {@code skipping}, which cannot skip any, since it has no access to the tar. */
+    public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files, FileSkipping skipping)
             throws IOException, InterruptedException {
         try (CompressedOutput sink = new CompressedOutput(out, compression, recipients, tarBytes(files))) {
-            return write(sink, header, files, shortcut);
+            return write(sink, header, files, skipping);
         }
     }
 
     /** Writes the same tar to a sink that compresses it in its own way. */
-    public ArchiveSummary write(TarSink sink, ArchiveHeader header, List<ShardFile> files, FileShortcut shortcut)
+    public ArchiveSummary write(TarSink sink, ArchiveHeader header, List<ShardFile> files, FileSkipping skipping)
             throws IOException, InterruptedException {
         try {
-            return writeSorted(sink, header, sortByName(files), shortcut);
+            return writeSorted(sink, header, sortByName(files), skipping);
         } catch (ClosedByInterruptException e) {
             throw TransferControl.interruption(e);
         }
@@ -130,7 +130,7 @@ public final class ShardArchiveWriter {
         return true;
     }
 
-    private ArchiveSummary writeSorted(TarSink sink, ArchiveHeader header, List<ShardFile> files, FileShortcut shortcut)
+    private ArchiveSummary writeSorted(TarSink sink, ArchiveHeader header, List<ShardFile> files, FileSkipping skipping)
             throws IOException, InterruptedException {
         FileReader reading = new FileReader(transferControl, longest(files));
         Iterator<ShardFile> rest = files.iterator();
@@ -139,12 +139,12 @@ public final class ShardArchiveWriter {
         byte[] first = new HeaderDocument(header, list(group), rest.hasNext()).encode();
         archive.writeMetadataEntry(HeaderDocument.ENTRY_NAME, first);
         sink.separate();
-        Checksums checksums = writeFiles(archive, reading, group, shortcut);
+        Checksums checksums = writeFiles(archive, reading, group, skipping);
         while (rest.hasNext()) {
             archive.writeMetadataEntry(Checksums.ENTRY_NAME, checksums.encode());
             group = nextGroup(rest);
             archive.writeMetadataEntry(FileList.ENTRY_NAME, FileList.encode(list(group)));
-            checksums = writeFiles(archive, reading, group, shortcut);
+            checksums = writeFiles(archive, reading, group, skipping);
         }
         sink.separate();
         archive.writeMetadataEntry(Checksums.ENTRY_NAME, checksums.encode());
@@ -182,20 +182,20 @@ public final class ShardArchiveWriter {
 
     /** Writes the files of a group, and returns their checksums. */
     private Checksums writeFiles(
-            ArchiveOutput archive, FileReader reading, List<ShardFile> group, FileShortcut shortcut)
+            ArchiveOutput archive, FileReader reading, List<ShardFile> group, FileSkipping skipping)
             throws IOException, InterruptedException {
         Checksums checksums = new Checksums(group.size());
         for (int i = 0; i < group.size(); i++) {
-            checksums.set(i, writeFile(archive, reading, group.get(i), shortcut));
+            checksums.set(i, writeFile(archive, reading, group.get(i), skipping));
         }
         return checksums;
     }
 
     /** Writes a file, and returns its checksum. */
-    private int writeFile(ArchiveOutput archive, FileReader reading, ShardFile file, FileShortcut shortcut)
+    private int writeFile(ArchiveOutput archive, FileReader reading, ShardFile file, FileSkipping skipping)
             throws IOException, InterruptedException {
         archive.beginFile(file.path(), file.bytes());
-        OptionalInt skipped = shortcut.trySkip(file);
+        OptionalInt skipped = skipping.trySkip(file);
         if (skipped.isPresent()) {
             archive.endSkippedFile(file.bytes());
             return skipped.getAsInt();
@@ -204,7 +204,7 @@ public final class ShardArchiveWriter {
             archive.write(buffer, length);
             transferControl.reportTransferred(length);
         });
-        shortcut.wasRead(file, crc);
+        skipping.wasRead(file, crc);
         archive.endFile(file.bytes());
         return crc;
     }

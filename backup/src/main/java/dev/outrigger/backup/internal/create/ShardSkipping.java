@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.archive.FileShortcut;
+import dev.outrigger.backup.internal.archive.FileSkipping;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.disk.FileIdentity;
 import dev.outrigger.backup.internal.disk.ImmutableFile;
-import dev.outrigger.backup.internal.known.ShardPass;
+import dev.outrigger.backup.internal.known.KnownShardUpdate;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.pieces.PieceWriter;
 import dev.outrigger.backup.spi.ShardFile;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Decides for each file of a shard whether it is skipped, and compares the known files that are read. Any doubt means reading the file. The
  * rules are in docs/design/backup-protocol.md. Used by one thread, once.
  */
-final class ShardSkipping implements FileShortcut {
+final class ShardSkipping implements FileSkipping {
 
     private final TableSkipping table;
     private final int shard;
@@ -29,13 +29,13 @@ final class ShardSkipping implements FileShortcut {
     private final Optional<Sha256> base;
 
     /** Null while the shard is unknown and has shown no immutable file, so that other hosts need no memory. */
-    private @Nullable ShardPass pass;
+    private @Nullable KnownShardUpdate update;
 
     /** The identified file that is being read. */
     private @Nullable Reading reading;
 
     /** Why the large or immutable files so far were read. */
-    private @Nullable FullRead whyRead;
+    private @Nullable FullReadReason whyRead;
 
     private boolean hasSkipped;
     private boolean hasFoundDifference;
@@ -64,24 +64,24 @@ final class ShardSkipping implements FileShortcut {
     @Override
     public OptionalInt trySkip(ShardFile file) throws IOException {
         if (!PieceWriter.hasOwnPieces(file.bytes(), maxPieceBytes)) {
-            return file.opener() instanceof ImmutableFile ? read(FullRead.TOO_SMALL) : OptionalInt.empty();
+            return file.opener() instanceof ImmutableFile ? read(FullReadReason.TOO_SMALL) : OptionalInt.empty();
         }
         if (!(file.opener() instanceof ImmutableFile immutable)) {
-            pass(false).ifPresent(known -> known.readUnidentified(file.path()));
-            return read(FullRead.NOT_DECLARED);
+            update(false).ifPresent(known -> known.readUnidentified(file.path()));
+            return read(FullReadReason.NOT_DECLARED);
         }
-        Optional<ShardPass> known = pass(run.isPresent());
+        Optional<KnownShardUpdate> known = update(run.isPresent());
         if (known.isEmpty()) {
-            return read(FullRead.NOT_INCREMENTAL);
+            return read(FullReadReason.NOT_INCREMENTAL);
         }
         Optional<FileIdentity> identity = identity(immutable, file);
         if (identity.isEmpty()) {
             known.get().readUnidentified(file.path());
-            return read(FullRead.UNIDENTIFIED);
+            return read(FullReadReason.UNIDENTIFIED);
         }
         int firstLine = run.map(PieceWriter::pieceCount).orElse(0);
-        Optional<ShardPass.InBase> inBase = known.get().find(identity.get());
-        Optional<FullRead> obstacle = tryCopy(file, known.get(), inBase);
+        Optional<KnownShardUpdate.InBase> inBase = known.get().find(identity.get());
+        Optional<FullReadReason> obstacle = tryCopy(file, known.get(), inBase);
         if (obstacle.isPresent()) {
             boolean isAtRest = immutable.isAtRest(identity.get(), table.survey);
             reading = new Reading(immutable, identity.get(), isAtRest, firstLine);
@@ -93,11 +93,11 @@ final class ShardSkipping implements FileShortcut {
         return OptionalInt.of(inBase.orElseThrow().checksum());
     }
 
-    private Optional<ShardPass> pass(boolean evenIfUnknown) {
-        if (pass == null && (evenIfUnknown || table.knows(shard))) {
-            pass = table.beginShard(shard, base);
+    private Optional<KnownShardUpdate> update(boolean evenIfUnknown) {
+        if (update == null && (evenIfUnknown || table.knows(shard))) {
+            update = table.beginShard(shard, base);
         }
-        return Optional.ofNullable(pass);
+        return Optional.ofNullable(update);
     }
 
     private static Optional<FileIdentity> identity(ImmutableFile immutable, ShardFile file)
@@ -111,33 +111,33 @@ final class ShardSkipping implements FileShortcut {
     }
 
     /** Adds the lines of a file from the base, or returns why it has added none. */
-    private Optional<FullRead> tryCopy(ShardFile file, ShardPass known, Optional<ShardPass.InBase> inBase)
-            throws IOException {
+    private Optional<FullReadReason> tryCopy(
+            ShardFile file, KnownShardUpdate known, Optional<KnownShardUpdate.InBase> inBase) throws IOException {
         if (run.isEmpty()) {
-            return Optional.of(FullRead.NOT_INCREMENTAL);
+            return Optional.of(FullReadReason.NOT_INCREMENTAL);
         }
         if (!known.knowsBase()) {
-            return Optional.of(base.isEmpty() ? FullRead.NO_BASE : FullRead.UNKNOWN_BASE);
+            return Optional.of(base.isEmpty() ? FullReadReason.NO_BASE : FullReadReason.UNKNOWN_BASE);
         }
         if (inBase.isEmpty()) {
-            return Optional.of(table.survey.isKnown() ? FullRead.UNKNOWN_FILES : FullRead.UNKNOWN_WRITERS);
+            return Optional.of(table.survey.isKnown() ? FullReadReason.UNKNOWN_FILES : FullReadReason.UNKNOWN_WRITERS);
         }
         if (table.hasChanged()) {
-            return Optional.of(FullRead.CHANGE_RECORD);
+            return Optional.of(FullReadReason.CHANGE_RECORD);
         }
         if (inBase.get().isDue()) {
-            return Optional.of(FullRead.DUE);
+            return Optional.of(FullReadReason.DUE);
         }
         return run.get().tryCopyFromBase(inBase.get().firstLine(), file.bytes())
                 ? Optional.empty()
-                : Optional.of(FullRead.UNCONFIRMED);
+                : Optional.of(FullReadReason.UNCONFIRMED);
     }
 
-    private OptionalInt read(FullRead why) {
+    private OptionalInt read(FullReadReason why) {
         if (whyRead == null || why.compareTo(whyRead) > 0) {
             whyRead = why;
             // These hold for all files. Whoever watches a long backup wants to know them now.
-            if (why.compareTo(FullRead.CHANGE_RECORD) >= 0 && !hasSkipped) {
+            if (why.compareTo(FullReadReason.CHANGE_RECORD) >= 0 && !hasSkipped) {
                 table.log(shard, why);
             }
         }
@@ -148,14 +148,14 @@ final class ShardSkipping implements FileShortcut {
     public void wasRead(ShardFile file, int checksum) throws IOException, InterruptedException {
         Reading read = reading;
         reading = null;
-        if (read == null || pass == null) {
+        if (read == null || update == null) {
             return;
         }
         Optional<FileIdentity> now = identity(read.file(), file);
         boolean isSame = now.equals(Optional.of(read.identity()));
         if (now.isPresent() && !isSame) { // It may be another file, whose checksum says nothing about the known one.
-            pass.readUnidentified(file.path());
-        } else if (pass.read(read.identity(), file.path(), checksum, read.wasAtRest() && isSame, read.firstLine())) {
+            update.readUnidentified(file.path());
+        } else if (update.read(read.identity(), file.path(), checksum, read.wasAtRest() && isSame, read.firstLine())) {
             table.foundDifference();
             if (!hasFoundDifference) { // The process may not live to see the end of a long shard.
                 hasFoundDifference = true;
@@ -170,10 +170,12 @@ final class ShardSkipping implements FileShortcut {
      * @param hash of the file that the manifest will name
      */
     void finish(String hash) throws IOException, InterruptedException {
-        pass(false).ifPresent(known -> known.finish(run.map(any -> new Sha256(hash))));
+        update(false).ifPresent(known -> known.finish(run.map(any -> new Sha256(hash))));
         table.recordDifferences();
         // Without a base nobody expects anything else of a host that declares no large file.
-        if (whyRead != null && !hasSkipped && (whyRead.compareTo(FullRead.NOT_DECLARED) > 0 || base.isPresent())) {
+        if (whyRead != null
+                && !hasSkipped
+                && (whyRead.compareTo(FullReadReason.NOT_DECLARED) > 0 || base.isPresent())) {
             table.log(shard, whyRead);
         }
     }

@@ -4,10 +4,10 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.disk.OpenFileSurvey;
-import dev.outrigger.backup.internal.known.Differences.Finding;
 import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.known.KnownLocation;
-import dev.outrigger.backup.internal.known.ShardPass;
+import dev.outrigger.backup.internal.known.KnownShardUpdate;
+import dev.outrigger.backup.internal.known.UnrecordedDifferences.Finding;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.manifest.TableStatus;
@@ -99,7 +99,7 @@ final class TableSkipping {
     }
 
     /** Called only if the backup is incremental, or the shard is known. */
-    ShardPass beginShard(int shard, Optional<Sha256> base) {
+    KnownShardUpdate beginShard(int shard, Optional<Sha256> base) {
         return known.orElseThrow().beginShard(table, shard, backup, base);
     }
 
@@ -171,7 +171,7 @@ final class TableSkipping {
     }
 
     /** Says why a shard is read in full, unless the backup has given this reason before. */
-    void log(int shard, FullRead why) {
+    void log(int shard, FullReadReason why) {
         if (files.isFirst(repository.location(), backup, why.name())) {
             String line = "reads every file of table " + table + ", shard " + shard + ", since " + why.reason
                     + ". Further shards with this reason are not named";

@@ -19,7 +19,7 @@ final class KnownFile {
     /** Of its first path in the last backup. It has several if the shard has hard links to it. */
     int pathHash;
 
-    /** The {@linkplain BackupCount number} of the shard's backup that has read the file last. */
+    /** The {@linkplain BackupCounter number} of the shard's backup that has read the file last. */
     int readIn;
 
     /** Whether the {@link Rotation} has chosen the file. */

@@ -19,18 +19,18 @@ import java.util.stream.Stream;
 public final class KnownLocation {
 
     private final Map<TableName, KnownTable> tables = new LinkedHashMap<>();
-    private final Differences differences = new Differences();
+    private final UnrecordedDifferences differences = new UnrecordedDifferences();
 
     private static final class KnownTable {
 
         final Map<Integer, KnownShard> shards = new HashMap<>();
-        final BackupCount backups = new BackupCount();
+        final BackupCounter backups = new BackupCounter();
     }
 
     KnownLocation() {}
 
     /** Returns the differences that have no record at the location yet. */
-    public Differences differences() {
+    public UnrecordedDifferences differences() {
         return differences;
     }
 
@@ -55,14 +55,14 @@ public final class KnownLocation {
      *
      * @param base the hash of the list that the shard has in its base
      */
-    public synchronized ShardPass beginShard(TableName table, int id, BackupId backup, Optional<Sha256> base) {
+    public synchronized KnownShardUpdate beginShard(TableName table, int id, BackupId backup, Optional<Sha256> base) {
         KnownTable known = tables.computeIfAbsent(table, any -> new KnownTable());
         KnownShard shard = known.shards.computeIfAbsent(id, any -> new KnownShard(table, id));
         shard.lastOfTable = known.backups.count(backup);
         if (!backup.equals(shard.plannedFor)) {
             plan(shard, backup);
         }
-        return new ShardPass(this, shard, backup, base.flatMap(shard::useAsBase));
+        return new KnownShardUpdate(this, shard, backup, base.flatMap(shard::useAsBase));
     }
 
     /**

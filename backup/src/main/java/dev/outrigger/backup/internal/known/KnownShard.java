@@ -22,7 +22,7 @@ final class KnownShard {
     final Map<Key, KnownFile> files = new HashMap<>();
 
     /** Counts those that have read or skipped all files of the shard. */
-    final BackupCount backups = new BackupCount();
+    final BackupCounter backups = new BackupCounter();
 
     /** The number of the table's last backup that had this shard. */
     int lastOfTable;

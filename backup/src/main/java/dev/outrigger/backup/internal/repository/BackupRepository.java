@@ -50,11 +50,11 @@ public final class BackupRepository implements AutoCloseable {
     private final Encryption encryption;
     private final DataFiles files;
     private final UnwrittenMarks unwrittenMarks;
-    private final WrittenChanges writtenChanges;
+    private final RecentChangeRecords writtenChanges;
 
     /** @param store at the location; closed with the repository */
     public BackupRepository(Location location, ObjectStore store, ManifestSigner signer, Encryption encryption) {
-        this(location, store, signer, encryption, new UnwrittenMarks(), new WrittenChanges());
+        this(location, store, signer, encryption, new UnwrittenMarks(), new RecentChangeRecords());
     }
 
     BackupRepository(
@@ -63,7 +63,7 @@ public final class BackupRepository implements AutoCloseable {
             ManifestSigner signer,
             Encryption encryption,
             UnwrittenMarks unwrittenMarks,
-            WrittenChanges writtenChanges) {
+            RecentChangeRecords writtenChanges) {
         this.writtenChanges = writtenChanges;
         this.unwrittenMarks = unwrittenMarks;
         this.location = location;

@@ -25,9 +25,9 @@ public final class ChangeRecords {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final BackupRepository repository;
-    private final WrittenChanges written;
+    private final RecentChangeRecords written;
 
-    ChangeRecords(BackupRepository repository, WrittenChanges written) {
+    ChangeRecords(BackupRepository repository, RecentChangeRecords written) {
         this.repository = repository;
         this.written = written;
     }

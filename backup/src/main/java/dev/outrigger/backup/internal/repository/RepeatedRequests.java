@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.Repeater;
+import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreProbe;
 import java.io.EOFException;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * manifest or lock the job has seen. A lock is removed only when there is a manifest, whose name never becomes free. So a store that returns
  * neither fails as a whole. Safe for use by many threads.
  */
-final class RepeatedRequests implements Repeater {
+final class RepeatedRequests implements RequestRepeater {
 
     private final Location location;
     private final ObjectStore store;

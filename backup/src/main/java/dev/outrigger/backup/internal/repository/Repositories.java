@@ -31,7 +31,7 @@ public final class Repositories implements BackupRepository.Opener {
     private final String nodeId;
     private final boolean unconditionalAllowed;
     private final UnwrittenMarks unwrittenMarks = new UnwrittenMarks();
-    private final WrittenChanges writtenChanges = new WrittenChanges();
+    private final RecentChangeRecords writtenChanges = new RecentChangeRecords();
 
     /** The capabilities of each probed location. */
     private final Map<Location, StoreCapabilities> knownCapabilities = new ConcurrentHashMap<>();

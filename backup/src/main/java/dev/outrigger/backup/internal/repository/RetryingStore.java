@@ -8,7 +8,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.Repeater;
+import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoredObject;
@@ -48,7 +48,7 @@ final class RetryingStore implements ObjectStore {
 
     @Override
     public ObjectSink createWith(ObjectName name, long maxBytes, Content content) throws IOException {
-        Repeater.Request<ObjectSink> begin = again -> store.createWith(name, maxBytes, content);
+        RequestRepeater.Request<ObjectSink> begin = again -> store.createWith(name, maxBytes, content);
         return new RepeatedSink(
                 name,
                 requests.send("create", begin),
@@ -79,7 +79,8 @@ final class RetryingStore implements ObjectStore {
     }
 
     /** A write whose reply was lost may have taken the name itself. */
-    private StoredObject putOnce(String kind, ObjectName name, Content content, Repeater.Request<StoredObject> put)
+    private StoredObject putOnce(
+            String kind, ObjectName name, Content content, RequestRepeater.Request<StoredObject> put)
             throws IOException {
         return requests.send(kind, again -> {
             try {
@@ -128,7 +129,7 @@ final class RetryingStore implements ObjectStore {
         return open(name, again -> store.readExpecting(name, bytes));
     }
 
-    private Optional<InputStream> open(ObjectName name, Repeater.Request<Optional<InputStream>> request)
+    private Optional<InputStream> open(ObjectName name, RequestRepeater.Request<Optional<InputStream>> request)
             throws IOException {
         return requests.find("open " + name, request).map(in -> RetryingInputStream.of(in, name, requests));
     }

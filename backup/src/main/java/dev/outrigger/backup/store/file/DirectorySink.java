@@ -4,7 +4,7 @@ import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.Repeater;
+import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
@@ -19,9 +19,9 @@ final class DirectorySink extends ObjectSink {
     private final FileLocation location;
     private final Path target;
     private final TemporaryFile file;
-    private final Repeater repeater;
+    private final RequestRepeater repeater;
 
-    DirectorySink(ObjectName name, FileLocation location, Path target, TemporaryFile file, Repeater repeater) {
+    DirectorySink(ObjectName name, FileLocation location, Path target, TemporaryFile file, RequestRepeater repeater) {
         super(name);
         this.name = name;
         this.location = location;

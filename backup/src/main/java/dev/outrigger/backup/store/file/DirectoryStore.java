@@ -11,7 +11,7 @@ import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.Repeater;
+import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.SmallContent;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreProbe;
@@ -77,11 +77,11 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public ObjectSink create(ObjectName name, long maxBytes) throws IOException {
-        return create(name, maxBytes, Repeater.NONE);
+        return create(name, maxBytes, RequestRepeater.NONE);
     }
 
     @Override
-    public ObjectSink create(ObjectName name, long maxBytes, Repeater repeater) throws IOException {
+    public ObjectSink create(ObjectName name, long maxBytes, RequestRepeater repeater) throws IOException {
         return call(Access.WRITE, () -> {
             Path directory = createDirectory();
             Path target = directory.resolve(name.value());

@@ -3,7 +3,7 @@ package dev.outrigger.backup.store.s3;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.Repeater;
+import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -24,7 +24,7 @@ final class S3Sink extends ObjectSink {
     private final ObjectName name;
     private final String token = S3ConditionalWrites.newToken();
     private final PartBuffer buffer;
-    private final Repeater repeater;
+    private final RequestRepeater repeater;
 
     private Optional<S3Upload> upload = Optional.empty();
     private long bytes;
@@ -32,7 +32,7 @@ final class S3Sink extends ObjectSink {
     /**
      * @param buffer closed with this sink
      */
-    S3Sink(S3Store store, S3Bucket bucket, ObjectName name, PartBuffer buffer, Repeater repeater) {
+    S3Sink(S3Store store, S3Bucket bucket, ObjectName name, PartBuffer buffer, RequestRepeater repeater) {
         super(name);
         this.store = store;
         this.bucket = bucket;

@@ -12,7 +12,7 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStore.Protection;
-import dev.outrigger.backup.store.Repeater;
+import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.SmallContent;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -61,11 +61,11 @@ public final class S3Store implements ObjectStore {
     /** Sends no request. The commit checks whether the name is free. */
     @Override
     public ObjectSink create(ObjectName name, long maxBytes) throws IOException {
-        return create(name, maxBytes, Repeater.NONE);
+        return create(name, maxBytes, RequestRepeater.NONE);
     }
 
     @Override
-    public ObjectSink create(ObjectName name, long maxBytes, Repeater repeater) throws IOException {
+    public ObjectSink create(ObjectName name, long maxBytes, RequestRepeater repeater) throws IOException {
         return new S3Sink(this, bucket, name, bucket.connection().buffers().allocate(maxBytes), repeater);
     }
 

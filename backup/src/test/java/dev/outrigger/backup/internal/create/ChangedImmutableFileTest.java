@@ -96,7 +96,7 @@ class ChangedImmutableFileTest {
         a.content[0]++;
         assertThat(node.backUp()).containsExactly("a", "b");
         assertThat(node.backUp()).containsExactly("a", "b");
-        assertThat(node.reasons()).singleElement().asString().contains(FullRead.CHANGE_RECORD.reason);
+        assertThat(node.reasons()).singleElement().asString().contains(FullReadReason.CHANGE_RECORD.reason);
         assertThat(node.records()).as("bit rot in the ends, once").containsExactly(changed("b1", "b2", "a"));
         node.removeRecords();
         assertThat(node.backUp()).isEmpty();

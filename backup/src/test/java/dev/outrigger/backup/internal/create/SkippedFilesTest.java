@@ -278,20 +278,20 @@ class SkippedFilesTest {
                 .containsExactly("reads every file of table t, shard 0, since the series has no earlier backup of it."
                         + " Further shards with this reason are not named");
         node.restart();
-        requireReason(FullRead.UNKNOWN_BASE);
+        requireReason(FullReadReason.UNKNOWN_BASE);
         forAllFiles(file -> file.modified++);
-        requireReason(FullRead.UNKNOWN_FILES);
+        requireReason(FullReadReason.UNKNOWN_FILES);
         node.reuseLimit = new ReuseLimit(1);
-        requireReason(FullRead.UNCONFIRMED);
+        requireReason(FullReadReason.UNCONFIRMED);
         forAllFiles(file -> file.hasIdentity = false);
-        requireReason(FullRead.UNIDENTIFIED);
+        requireReason(FullReadReason.UNIDENTIFIED);
         node.seriesLength = 0;
         forAllFiles(file -> file.hasIdentity = true);
-        requireReason(FullRead.NOT_INCREMENTAL);
+        requireReason(FullReadReason.NOT_INCREMENTAL);
         node.seriesLength = 100;
         node.backUp();
         forAllFiles(file -> file.isDeclared = false);
-        requireReason(FullRead.NOT_DECLARED);
+        requireReason(FullReadReason.NOT_DECLARED);
     }
 
     @Test
@@ -319,7 +319,7 @@ class SkippedFilesTest {
         assertThat(tar).isEqualTo(reading.tar(reading.shards().get(0)));
     }
 
-    private void requireReason(FullRead why) throws Exception {
+    private void requireReason(FullReadReason why) throws Exception {
         assertThat(node.backUp()).hasSize(4);
         assertThat(node.reasons()).singleElement().asString().contains(why.reason);
     }

@@ -11,7 +11,6 @@ import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.cluster.AssignedShardBackup;
 import dev.outrigger.backup.internal.cluster.ClusterTableBackup;
 import dev.outrigger.backup.internal.cluster.LastLock;
-import dev.outrigger.backup.internal.cluster.MemberClient;
 import dev.outrigger.backup.internal.cluster.ReusableShards;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult;
@@ -43,7 +42,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -243,7 +241,7 @@ final class SkippingNode {
     }
 
     /** Leads all shards, and writes them when it is polled. */
-    private final class Member implements MemberClient {
+    private final class Member extends SingleMemberClient {
 
         private final LastLock lastLock = new LastLock();
         private final BackupContext process;
@@ -265,11 +263,6 @@ final class SkippingNode {
         }
 
         @Override
-        public Optional<NodeAddress> leader(TableName table, int shard) {
-            return Optional.of(new NodeAddress("n1"));
-        }
-
-        @Override
         public String submit(NodeAddress member, ShardBackupRequest request) {
             return request.id();
         }
@@ -286,31 +279,5 @@ final class SkippingNode {
                 return new Failed(e.toString());
             }
         }
-
-        @Override
-        public List<MemberEncryption> encryption(BackupRequest request) {
-            return List.of();
-        }
-
-        @Override
-        public void cancel(NodeAddress member, String job) {}
-
-        @Override
-        public Duration memberTimeout() {
-            return Duration.ofMinutes(1);
-        }
-
-        @Override
-        public Duration leaderDeadline() {
-            return Duration.ofMinutes(1);
-        }
-
-        @Override
-        public Instant now() {
-            return Instant.EPOCH;
-        }
-
-        @Override
-        public void pause() {}
     }
 }

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.create;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
@@ -35,6 +34,7 @@ import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.file.DirectoryStore;
+import dev.outrigger.testing.OtherProcess;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,21 +62,7 @@ class TerabytesTest {
     @Test
     void theSecondBackupAddsNextToNothingAndTheCleanupLeavesOnlyItsPiecesInASmallHeap(@TempDir Path directory)
             throws Exception {
-        Process node = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx128m",
-                        "-XX:+UseSerialGC",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Node.class.getName(),
-                        directory.toString())
-                .redirectErrorStream(true)
-                .start();
-
-        String output = new String(node.getInputStream().readAllBytes(), UTF_8);
-
-        assertThat(node.waitFor()).as(output).isZero();
+        assertThat(OtherProcess.errorInHeap(128, Node.class, directory)).isEmpty();
     }
 
     /** The process, and its one table with one shard. */

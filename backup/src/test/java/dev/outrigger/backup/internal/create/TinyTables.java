@@ -9,7 +9,6 @@ import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.cluster.AssignedShardBackup;
 import dev.outrigger.backup.internal.cluster.ClusterTableBackup;
 import dev.outrigger.backup.internal.cluster.LastLock;
-import dev.outrigger.backup.internal.cluster.MemberClient;
 import dev.outrigger.backup.internal.cluster.ReusableShards;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.context.BackupContext;
@@ -258,7 +257,7 @@ final class TinyTables {
     }
 
     /** One member, which writes its shards when it is polled. */
-    private final class Members implements MemberClient {
+    private final class Members extends SingleMemberClient {
 
         private final LastLock lastLock = new LastLock();
         private final BackupContext process;
@@ -277,11 +276,6 @@ final class TinyTables {
         @Override
         public Set<Integer> shards(TableName table) {
             return Set.of(shardOf(table));
-        }
-
-        @Override
-        public Optional<NodeAddress> leader(TableName table, int shard) {
-            return Optional.of(new NodeAddress("n1"));
         }
 
         @Override
@@ -305,31 +299,5 @@ final class TinyTables {
                 return new Failed(e.toString());
             }
         }
-
-        @Override
-        public List<MemberEncryption> encryption(BackupRequest request) {
-            return List.of();
-        }
-
-        @Override
-        public void cancel(NodeAddress member, String job) {}
-
-        @Override
-        public Duration memberTimeout() {
-            return Duration.ofMinutes(1);
-        }
-
-        @Override
-        public Duration leaderDeadline() {
-            return Duration.ofMinutes(1);
-        }
-
-        @Override
-        public Instant now() {
-            return Instant.EPOCH;
-        }
-
-        @Override
-        public void pause() {}
     }
 }

@@ -140,9 +140,9 @@ class RotationTest {
         int longestUnread = 0;
         for (Shard shard : some) {
             shard.backups++;
-            ShardPass pass = location.beginShard(shard.table, shard.id, backup, shard.list);
+            KnownShardUpdate pass = location.beginShard(shard.table, shard.id, backup, shard.list);
             for (FileIdentity file : shard.files) {
-                Optional<ShardPass.InBase> known = pass.find(file).filter(found -> !found.isDue());
+                Optional<KnownShardUpdate.InBase> known = pass.find(file).filter(found -> !found.isDue());
                 if (known.isPresent()) {
                     pass.skipped(known.get(), "file", 0);
                 } else {

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.pieces;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.JobControl;
@@ -13,6 +12,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.backup.store.file.DirectoryStore;
+import dev.outrigger.testing.OtherProcess;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -32,20 +32,7 @@ class MillionPiecesTest {
     /** These pieces are tiny. Real ones need 32 MiB more. */
     @Test
     void aListingOfAMillionPiecesConfirmsEachInHalfOfASmallHeap(@TempDir Path directory) throws Exception {
-        Process writer = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx32m",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Writer.class.getName(),
-                        directory.toString())
-                .redirectErrorStream(true)
-                .start();
-
-        String output = new String(writer.getInputStream().readAllBytes(), UTF_8);
-
-        assertThat(writer.waitFor()).as(output).isZero();
+        assertThat(OtherProcess.errorInHeap(32, Writer.class, directory)).isEmpty();
     }
 
     /** The process. Its store keeps no piece: all have the same length, since they cannot be compressed. */

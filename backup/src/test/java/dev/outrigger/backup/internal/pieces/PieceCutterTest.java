@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.outrigger.backup.internal.archive.ArchiveHeader;
-import dev.outrigger.backup.internal.archive.FileShortcut;
+import dev.outrigger.backup.internal.archive.FileSkipping;
 import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
@@ -127,7 +127,7 @@ class PieceCutterTest {
                         new PieceCutter(receiver, MAX, ShardArchiveWriter.tarBytes(shardFiles())),
                         header(time),
                         shardFiles(),
-                        FileShortcut.NONE);
+                        FileSkipping.NONE);
         return pieces;
     }
 

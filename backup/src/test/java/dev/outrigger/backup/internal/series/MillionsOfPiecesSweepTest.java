@@ -18,6 +18,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.testing.OtherProcess;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,20 +48,7 @@ class MillionsOfPiecesSweepTest {
 
     @Test
     void exactlyTheUnusedPiecesAreRemovedInAQuarterOfASmallHeap(@TempDir Path directory) throws Exception {
-        Process sweeper = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx32m",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Sweeper.class.getName(),
-                        directory.toString())
-                .redirectErrorStream(true)
-                .start();
-
-        String output = new String(sweeper.getInputStream().readAllBytes(), UTF_8);
-
-        assertThat(sweeper.waitFor()).as(output).isZero();
+        assertThat(OtherProcess.errorInHeap(32, Sweeper.class, directory)).isEmpty();
     }
 
     /** The process. It gives a real backup a long list in a file, and its store only pretends to have those pieces. */

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.verify;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.OtherProcess;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,20 +14,7 @@ class MillionsOfReadPiecesTest {
 
     @Test
     void twoMillionPiecesAreRememberedExactlyInAHeapOf16MiB(@TempDir Path directory) throws Exception {
-        Process reader = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx16m",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Reader.class.getName(),
-                        directory.toString())
-                .redirectErrorStream(true)
-                .start();
-
-        String output = new String(reader.getInputStream().readAllBytes(), UTF_8);
-
-        assertThat(reader.waitFor()).as(output).isZero();
+        assertThat(OtherProcess.errorInHeap(16, Reader.class, directory)).isEmpty();
     }
 
     /** The process. */

@@ -5,7 +5,7 @@ import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.Repeater;
+import dev.outrigger.backup.store.RequestRepeater;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ public record LinkedObject(boolean exists, boolean isAcknowledged) {
             }
         });
         try {
-            boolean isAcknowledged = commit(new DirectorySink(NAME, location, target, file, Repeater.NONE));
+            boolean isAcknowledged = commit(new DirectorySink(NAME, location, target, file, RequestRepeater.NONE));
             return new LinkedObject(Files.exists(target), isAcknowledged);
         } finally {
             TestFiles.remove(directory);

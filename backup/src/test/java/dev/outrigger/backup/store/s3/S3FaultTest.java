@@ -20,7 +20,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStoreContract;
-import dev.outrigger.backup.store.Repeater;
+import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
@@ -85,7 +85,7 @@ class S3FaultTest {
     private final AtomicBoolean isDown = new AtomicBoolean();
 
     /** Ends the faults after the first failure, and repeats that request. */
-    private final Repeater repeater = new Repeater() {
+    private final RequestRepeater repeater = new RequestRepeater() {
         @Override
         public <T> T send(String kind, Request<T> request) throws IOException {
             try {

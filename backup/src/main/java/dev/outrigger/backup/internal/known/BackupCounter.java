@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers the backups of a table or a shard, from 1. Another attempt at the last backup has the same number. Not thread-safe. */
-final class BackupCount {
+final class BackupCounter {
 
     private @Nullable BackupId last;
     private int count;

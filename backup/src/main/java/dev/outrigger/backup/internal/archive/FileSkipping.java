@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.util.OptionalInt;
 
 /** Brings the content of some files into a tar without reading them, and learns from those that are read. Used by one thread. */
-public interface FileShortcut {
+public interface FileSkipping {
 
     /** Has every file read. */
-    FileShortcut NONE = new FileShortcut() {};
+    FileSkipping NONE = new FileSkipping() {};
 
     /**
      * Adds the content of a file and its padding to the sink, if that needs no reading. Called after the header of each file.

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.create;
 
 /** Why a backup reads every file of a shard. If its files have different reasons, the job names the one that is last here. */
-enum FullRead {
+enum FullReadReason {
     TOO_SMALL("its immutable files are all smaller than 1 MiB"),
     NOT_DECLARED("the host declares none of its large files immutable, or the snapshot has copied them"),
     UNIDENTIFIED("its immutable files cannot be identified on this file system, or have changed since the snapshot"),
@@ -16,7 +16,7 @@ enum FullRead {
 
     final String reason;
 
-    FullRead(String reason) {
+    FullReadReason(String reason) {
         this.reason = reason;
     }
 }

@@ -3,10 +3,10 @@ package dev.outrigger.backup.store;
 import java.io.IOException;
 
 /** Lets a sink repeat its requests during an outage. Only the sink can do that, since its writer no longer has the data. */
-public interface Repeater {
+public interface RequestRepeater {
 
     /** Sends each request once. */
-    Repeater NONE = new Repeater() {
+    RequestRepeater NONE = new RequestRepeater() {
         @Override
         public <T> T send(String kind, Request<T> request) throws IOException {
             return request.send(false);

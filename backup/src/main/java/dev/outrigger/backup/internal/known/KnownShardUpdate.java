@@ -14,7 +14,7 @@ import java.util.Set;
  * Uses and updates the known files of a shard while one attempt writes it. What a read shows is true whatever becomes of the backup, so it
  * counts at once. The lines of the new list count only when a later backup finds its hash in a manifest. Used by one thread, once.
  */
-public final class ShardPass {
+public final class KnownShardUpdate {
 
     private final KnownLocation location;
     private final KnownShard shard;
@@ -54,7 +54,7 @@ public final class ShardPass {
         }
     }
 
-    ShardPass(KnownLocation location, KnownShard shard, BackupId backup, Optional<WrittenList> base) {
+    KnownShardUpdate(KnownLocation location, KnownShard shard, BackupId backup, Optional<WrittenList> base) {
         this.location = location;
         this.shard = shard;
         this.backup = backup;
@@ -91,7 +91,7 @@ public final class ShardPass {
     }
 
     /**
-     * Compares a file that was read with what is known, and remembers it. A difference is added to the {@link Differences}.
+     * Compares a file that was read with what is known, and remembers it. A difference is added to the {@link UnrecordedDifferences}.
      *
      * @param identity from before the file was read
      * @param wasAtRest whether every change during and after the read changes the identity
@@ -125,8 +125,8 @@ public final class ShardPass {
         }
     }
 
-    private Differences.Finding finding(KnownFile file) {
-        return new Differences.Finding(
+    private UnrecordedDifferences.Finding finding(KnownFile file) {
+        return new UnrecordedDifferences.Finding(
                 shard.table, shard.id, file.storedIn, Optional.ofNullable(file.committedIn), backup);
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The latest change records that this process has written. A node that has only public keys cannot read their paths at the location. Safe
  * for use by many threads.
  */
-final class WrittenChanges {
+final class RecentChangeRecords {
 
     private final Map<ChangeRecordName, ChangeRecord> latest = new LinkedHashMap<>(); // guarded by this
     private final Map<WriterName, WriterName> redirections = new HashMap<>(); // guarded by this

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * The known files that were read with another checksum, until each has a record at the location. They outlast the backup that has found
  * them, which may fail before it can write that. Safe for use by many threads.
  */
-public final class Differences {
+public final class UnrecordedDifferences {
 
     /** Held while a record is written, so that no other thread takes it for written. */
     private final ReentrantLock recording = new ReentrantLock();
@@ -37,7 +37,7 @@ public final class Differences {
         void write(Finding finding, List<String> paths) throws IOException;
     }
 
-    Differences() {}
+    UnrecordedDifferences() {}
 
     synchronized void add(Finding finding, String path) {
         unrecorded.computeIfAbsent(finding, any -> new ArrayList<>()).add(path);
