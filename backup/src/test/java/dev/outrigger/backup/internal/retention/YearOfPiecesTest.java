@@ -64,6 +64,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * the guide's table of costs. Sizes are multiples of the node's data.
  */
 @Tag("slow")
+@Tag("soak")
 class YearOfPiecesTest {
 
     private static final int DAYS = 365;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A process with a small heap remembers the pieces of a series of 8 TB. */
 @Tag("slow")
+@Tag("soak")
 class MillionsOfReadPiecesTest {
 
     @Test
