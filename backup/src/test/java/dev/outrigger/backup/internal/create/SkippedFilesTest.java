@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -303,6 +304,7 @@ class SkippedFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void theTarIsTheSameWithSeveralGroupsOfFiles() throws Exception {
         for (int i = 0; i < 1_500; i++) {
             tables.add(i + ("/" + "x".repeat(200)).repeat(2), i % 10 == 0 ? 600 : 1);
