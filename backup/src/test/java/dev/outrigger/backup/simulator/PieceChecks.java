@@ -63,7 +63,8 @@ final class PieceChecks {
     /** The next check throws it, since the product may catch what an operation throws. */
     private Optional<Violation> violation = Optional.empty();
 
-    private record Written(StoredObject object, byte[] content) {}
+    /** @param writer the hook of the process that has written it */
+    private record Written(StoredObject object, byte[] content, MemoryStore.Hook writer) {}
 
     PieceChecks(MemoryStore place, Damage damage, EncryptionChecks encryption, Coverage coverage) {
         this.store = place.pieces();
@@ -87,7 +88,7 @@ final class PieceChecks {
                         if (operation == Operation.DELETE) {
                             remove(name);
                         } else {
-                            add(name, keys);
+                            add(operation, name, process, keys);
                         }
                     } catch (Violation found) {
                         violation = violation.or(() -> Optional.of(found));
@@ -98,7 +99,7 @@ final class PieceChecks {
         };
     }
 
-    private void add(String path, NodeKeys keys) throws IOException {
+    private void add(Operation operation, String path, MemoryStore.Hook writer, NodeKeys keys) throws IOException {
         if (path.contains(Piece.MEMBER)) {
             memberFiles.add(path);
         } else if (path.endsWith(Piece.MARK)) {
@@ -107,10 +108,14 @@ final class PieceChecks {
             Piece piece = Piece.parse(path);
             byte[] content = store.read(piece.file(), MAX_BYTES).orElseThrow();
             Written earlier =
-                    written.put(piece, new Written(store.stat(piece.file()).orElseThrow(), content));
+                    written.put(piece, new Written(store.stat(piece.file()).orElseThrow(), content, writer));
             // A write that was repeated can still arrive after the piece has been removed. The piece is then back, and
             // as unused as before.
-            if (earlier != null && !Arrays.equals(earlier.content(), content)) {
+            boolean isRepetition = earlier != null
+                    && operation != Operation.REPLACE
+                    && earlier.writer().equals(writer)
+                    && Arrays.equals(earlier.content(), content);
+            if (earlier != null && !isRepetition) {
                 throw new Violation("the name of a piece is written twice", piece);
             }
             existing.put(piece.file(), piece);
