@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store.file;
 
 import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.LostUploadException;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
@@ -10,6 +11,7 @@ import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.backup.store.file.DiskErrors.Access;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Writes an object into a directory. Can repeat only the link: after a failed write, the system may have dropped earlier ones too. */
@@ -46,20 +48,27 @@ final class DirectorySink extends ObjectSink {
         } catch (IOException e) {
             throw DiskErrors.translate(e, Access.WRITE, location);
         }
-        return repeater.send("link", again -> link());
+        return repeater.send("link", this::link);
     }
 
-    private StoredObject link() throws IOException {
+    /**
+     * A cleanup removes the files of an attempt that has lost its lock, and no wait brings them back. On an unmounted disk they only seem
+     * to be gone, but the repeater does not try again before the disk is back.
+     */
+    private StoredObject link(boolean again) throws IOException {
+        String gone = "object: " + name + " is gone already (expected: to stay)";
         try {
             if (!file.linkTo(target)) {
                 throw new ObjectExistsException(name);
             }
             return FileVersion.of(target)
                     .orElseThrow(() ->
-                            new StoreException(Kind.WAIT, "object: " + name + " is gone already (expected: to stay)"))
+                            again ? new LostUploadException(gone, location, null) : new StoreException(Kind.WAIT, gone))
                     .toStoredObject(name);
         } catch (IOException e) {
-            throw DiskErrors.translate(e, Access.WRITE, location);
+            throw again && e instanceof NoSuchFileException
+                    ? new LostUploadException(gone, location, e)
+                    : DiskErrors.translate(e, Access.WRITE, location);
         }
     }
 

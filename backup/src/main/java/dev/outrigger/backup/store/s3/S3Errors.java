@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
+import dev.outrigger.backup.store.LostUploadException;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreException;

@@ -12,6 +12,7 @@ import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.LostUploadException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
@@ -105,6 +106,30 @@ class UnmountedDiskTest {
 
         assertThat(plain.read(FILE, 100).orElseThrow()).isEqualTo(CONTENT);
         assertThat(plain.unfinished()).isEmpty();
+    }
+
+    @Test
+    void anArchiveWaitsForItsLinkWhileTheMountPointIsEmpty() throws IOException {
+        try (ObjectSink sink = store.create(FILE, 100)) {
+            sink.write(CONTENT);
+            unmountFor(100);
+            Files.createDirectory(root);
+            sink.commit();
+        }
+
+        assertThat(plain.read(FILE, 100).orElseThrow()).isEqualTo(CONTENT);
+    }
+
+    @Test
+    void anArchiveThatAnotherProcessHasRemovedIsNoOutage() throws IOException {
+        try (ObjectSink sink = store.create(FILE, 100)) {
+            sink.write(CONTENT);
+            plain.removeUnfinished(List.of(FILE));
+
+            assertThatThrownBy(sink::commit).isInstanceOf(LostUploadException.class);
+        }
+
+        assertThat(Duration.ofNanos(nanos)).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
