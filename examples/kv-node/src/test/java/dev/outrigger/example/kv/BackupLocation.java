@@ -98,4 +98,11 @@ interface BackupLocation extends AutoCloseable {
         leftovers.removeIf(name -> name.endsWith(".index") || name.endsWith("~proven.json") || isFinalTombstone(name));
         return leftovers;
     }
+
+    /** Returns the {@link #leftovers} without the objects of probes. After a failed backup, a node probes its location in the background. */
+    default List<String> leftoversOfJobs() {
+        return leftovers().stream()
+                .filter(name -> !name.contains("outrigger-probe-"))
+                .toList();
+    }
 }

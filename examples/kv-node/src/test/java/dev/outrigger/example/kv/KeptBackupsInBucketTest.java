@@ -120,7 +120,7 @@ final class KeptBackupsInBucketTest {
             NodeJobs.awaitAll(writer);
             assertThat(ids(writer)).isEmpty();
             assertThat(location.listed()).isEmpty();
-            assertThat(location.leftovers()).isEmpty();
+            assertThat(location.leftoversOfJobs()).isEmpty();
         }
     }
 }

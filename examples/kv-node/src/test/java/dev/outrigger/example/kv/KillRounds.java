@@ -30,7 +30,6 @@ final class KillRounds {
     private static final double LONGEST = 1.2; // times the measured duration
     private static final double EARLY = 0.1;
     private static final String DROPPED = "lower";
-    private static final String PROBE = "outrigger-probe-";
 
     private final String name;
     private final KilledNode node;
@@ -372,9 +371,8 @@ final class KillRounds {
      * @param ordered whether the request of the round was accepted. If not, a probe object may be left until the next probe
      */
     private void assertNothingIsLeft(boolean ordered) {
-        assertThat(location.leftovers())
+        assertThat(ordered ? location.leftovers() : location.leftoversOfJobs())
                 .as("at the location, of no backup")
-                .filteredOn(name -> ordered || !name.contains(PROBE))
                 .isEmpty();
         assertThat(location.openUploads()).as("open uploads").isZero();
         assertThat(node.leftovers()).as("in the node's data").isEmpty();

@@ -58,7 +58,7 @@ final class PausedWriterTest {
                 debugger.close();
                 NodeJobs.awaitAll(first);
 
-                assertThat(location.leftovers()).isEmpty();
+                assertThat(location.leftoversOfJobs()).isEmpty();
                 assertUndamaged(first, location, ID);
             }
         }

@@ -63,7 +63,7 @@ final class TwoWritersTest {
                 .extracting(BackupLocation.Listed::id)
                 .contains("b" + round)
                 .hasSize(round);
-        assertThat(location.leftovers()).as("round %d", round).isEmpty();
+        assertThat(location.leftoversOfJobs()).as("round %d", round).isEmpty();
         assertThat(location.openUploads()).isZero();
         writers.get(statuses.indexOf(200)).assertBroughtBack(location, "b" + round);
     }
