@@ -19,6 +19,7 @@ import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,17 +81,16 @@ final class TableSkipping {
     }
 
     private void forgetDroppedTables() throws InterruptedIOException {
-        List<TableName> others =
-                files.tables().stream().filter(other -> !other.equals(table)).toList();
-        if (others.isEmpty()) {
-            return;
-        }
+        Set<TableName> missing = new HashSet<>(files.tables());
+        missing.remove(table);
         try {
-            Set<TableName> existing = Set.copyOf(context.source().tables());
-            others.stream().filter(other -> !existing.contains(other)).forEach(files::forget);
+            if (!missing.isEmpty()) {
+                context.source().tables().forEach(missing::remove);
+            }
+            files.forgetIfMissingAgain(missing);
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.debug("The tables cannot be listed; the next backup forgets the files of dropped ones", e);
+            LOG.debug("The tables cannot be listed; a later backup forgets the files of dropped ones", e);
         }
     }
 

@@ -22,6 +22,9 @@ public final class KnownFiles {
     /** The oldest is first. Guarded by itself. */
     private final Set<Event> events = new LinkedHashSet<>();
 
+    /** The known tables that the host did not have when the last backup began. Guarded by this. */
+    private Set<TableName> missing = Set.of();
+
     private record Place(Location location, WriterName writer) {}
 
     private record Event(Location location, BackupId backup, String what) {}
@@ -46,6 +49,15 @@ public final class KnownFiles {
     /** Forgets the files of a table at all locations. Differences that were found stay until they are recorded. */
     public void forget(TableName table) {
         locations.values().forEach(location -> location.forget(table));
+    }
+
+    /**
+     * Forgets the tables that the host lacks at the beginning of two backups in a row. The first may still have a snapshot of such a table,
+     * whose files must be compared.
+     */
+    public synchronized void forgetIfMissingAgain(Set<TableName> missingNow) {
+        missingNow.stream().filter(missing::contains).forEach(this::forget);
+        missing = Set.copyOf(missingNow);
     }
 
     /**

@@ -80,6 +80,18 @@ class ChangedImmutableFileTest {
     }
 
     @Test
+    void aTableThatOneBackupHasMissedIsStillCompared() throws Exception {
+        tables.drop("t");
+        node.backUp();
+        tables.files("t", 0).put("a", a);
+        a.rot();
+        node.seriesLength = 1;
+        node.backUp();
+
+        assertThat(node.records()).containsExactly(changed("b1", "b3", "a"));
+    }
+
+    @Test
     void aWholeBackupComparesAndNoLaterOneTakesTheOldLines() throws Exception {
         a.rot();
         node.seriesLength = 0;

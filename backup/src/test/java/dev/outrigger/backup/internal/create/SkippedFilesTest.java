@@ -260,6 +260,7 @@ class SkippedFilesTest {
         assertThat(node.known.size()).isEqualTo(3);
         tables.drop("u");
         node.backUp();
+        node.backUp();
         assertThat(node.known.size()).isEqualTo(2);
         tables.shards(new TableName("t")).remove(1);
         for (int i = 0; i <= 30; i++) {
