@@ -156,7 +156,9 @@ final class SimulatedActions {
 
     /** Changes a little of a table, which gets its first large files that way. */
     void changeFiles(SimulatedNode node, TableName table) {
-        node.writer.tables().change(table, files -> files.change(choices, node.increments.maxPieceBytes()));
+        node.writer
+                .tables()
+                .change(table, files -> files.change(choices, node.increments.maxPieceBytes(), simulation.hasRot()));
     }
 
     /** Changes a file of a table, and keeps its inode, length and time. */

@@ -28,16 +28,20 @@ record TableFiles(SortedMap<String, DiskFile> byPath, int changes) {
         return choices.oneIn(2) ? files.add(choices, choices.next(maxPieceBytes / 2), State.AT_REST) : files;
     }
 
-    /** Returns the files after one small change. */
-    TableFiles change(Choices choices, int maxPieceBytes) {
+    /**
+     * Returns the files after one small change.
+     *
+     * @param hasRot whether a file that is open may change and keep its time. A backup of an earlier snapshot records that like bit rot
+     */
+    TableFiles change(Choices choices, int maxPieceBytes, boolean hasRot) {
         if (byPath.isEmpty()) {
             return choose(choices, maxPieceBytes);
         }
         String path = choices.pick(List.copyOf(byPath.keySet()));
         DiskFile file = byPath.get(path);
         if (file.state() == State.OPEN || file.state() == State.REWRITTEN) {
-            // Its writer goes on, and no identity shows that.
-            DiskFile written = file.with(withOtherMiddle(choices, file.content()));
+            String content = withOtherMiddle(choices, file.content()); // Its writer goes on.
+            DiskFile written = hasRot || file.state() == State.REWRITTEN ? file.with(content) : written(file, content);
             return with(path, file.state() == State.OPEN && choices.oneIn(2) ? written : written.with(State.AT_REST));
         }
         return switch (choices.next(6)) {
