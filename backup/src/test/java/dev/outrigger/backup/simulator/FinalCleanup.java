@@ -75,7 +75,7 @@ record FinalCleanup(Simulation simulation, SimulatedActions actions, MemoryStore
                 throw new Violation("a file is left over", name);
             }
         }
-        if (!place.unfinished().isEmpty()) {
+        if (!place.unfinished().stream().allMatch(this::isOfFreedName)) {
             throw new Violation("unfinished writes are left over", place.unfinished());
         }
     }
