@@ -1,20 +1,21 @@
 #!/usr/bin/env bash
-# Compares the agent with jmx_exporter in a Kafka broker with 1,000 partitions: CPU for a scrape, time added to the start, and RSS.
+# Compares the agent with jmx_exporter in a Kafka broker with 1,000 partitions: CPU for a scrape, idle CPU, time added to the start, and RSS.
 # README.md describes the method. Needs Linux, JDK 17, Maven and curl.
 #
-# Exits with status 1 if a goal is missed.
+# Exits with status 1 if a goal is missed. AGENT names another jar of the agent, such as that of an earlier release.
 #
-#   STARTS=5 WARM_UPS=30 SCRAPES=30 examples/benchmarks/agent.sh
+#   PARTS="scrapes idle starts" WARM_UPS=30 SCRAPES=30 IDLE_SECONDS=180 STARTS=5 examples/benchmarks/agent.sh
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 export LC_ALL=C.UTF-8
 
+parts=${PARTS:-scrapes idle starts}
 starts=${STARTS:-5}
 warm_ups=${WARM_UPS:-30}
 scrapes=${SCRAPES:-30}
+idle_seconds=${IDLE_SECONDS:-180}
 partitions=1000
-idle_seconds=5
-variants=(plain agent exporter cached)
+pause_seconds=5
 # The heap and the collector of Kafka's start script.
 jvm=(-Xms1g -Xmx1g -XX:+UseG1GC -XX:MaxGCPauseMillis=20)
 metrics_port=18093
@@ -29,6 +30,15 @@ trap 'if [[ -n $broker ]]; then kill -KILL "$broker" && wait; fi 2>/dev/null || 
 now_ms() { echo $((${EPOCHREALTIME/./} / 1000)); }
 
 cpu_ms() { awk -v tick="$(getconf CLK_TCK)" '{ printf "%d\n", ($14 + $15) * 1000 / tick }' "/proc/$broker/stat"; }
+
+# The kernel counts this in nanoseconds, so it also sees threads that wake only briefly.
+agent_cpu_us() {
+    local task total=0 ns
+    for task in "/proc/$broker/task/"*; do
+        if [[ $(cat "$task/comm" 2>/dev/null) == outrigger-* ]] && read -r ns _ <"$task/schedstat"; then total=$((total + ns / 1000)); fi
+    done
+    echo $total
+}
 
 rss_mib() { awk '/^VmRSS/ { print int($2 / 1024) }' "/proc/$broker/status"; }
 
@@ -45,9 +55,9 @@ logged_at() { awk -v text="$1" '/^[0-9]+ / && index($0, text) { print $1; exit }
 start() {
     local option=() end=$((SECONDS + 120))
     case $1 in
-        # The preset leaves out some attributes of all MBeans, which jmx_exporter would read all the same. So both sides serve them.
-        agent) option=("-javaagent:$agent=preset=kafka,port=$metrics_port,exclude-attributes=poll-idle-ratio-avg") ;;
-        exporter | cached) option=("-javaagent:$exporter=127.0.0.1:$metrics_port:$work/$1.yml") ;;
+        preset) option=("-javaagent:$agent=preset=kafka,port=$metrics_port") ;;
+        agent*) option=("-javaagent:$agent=127.0.0.1:$metrics_port:$work/rules${1#agent}.yml") ;;
+        exporter*) option=("-javaagent:$exporter=127.0.0.1:$metrics_port:$work/rules${1#exporter}.yml") ;;
     esac
     : >"$work/log"
     began=$(now_ms)
@@ -92,8 +102,8 @@ appender.out.layout.type=PatternLayout
 appender.out.layout.pattern=%d{UNIX_MILLIS} %m%n
 rootLogger=INFO, out
 EOF
-    cp examples/benchmarks/jmx-exporter-kafka.yml "$work/exporter.yml"
-    sed 's/cache: false/cache: true/' "$work/exporter.yml" >"$work/cached.yml"
+    cp examples/benchmarks/jmx-exporter-kafka.yml "$work/rules.yml"
+    sed 's/cache: false/cache: true/' "$work/rules.yml" >"$work/rules-cached.yml"
     tool kafka.tools.StorageTool format --cluster-id b3V0cmlnZ2VyLWFnZW50cw --config "$work/server.properties"
 }
 
@@ -106,9 +116,12 @@ measure_start() {
 }
 
 measure_scrapes() {
-    local cpu time idle
+    local cpu time first idle
     start "$1"
     produce
+    first=$(now_ms)
+    scrape 1
+    first=$(($(now_ms) - first))
     scrape "$warm_ups"
     cpu=$(cpu_ms) time=$(now_ms)
     scrape "$scrapes"
@@ -116,20 +129,52 @@ measure_scrapes() {
     if grep -E '^(outrigger_scrape_errors_total.*|jmx_scrape_error) [1-9]' "$work/metrics" >&2; then exit 2; fi
     sleep 2 # The JIT compiler finishes what the scrapes gave it.
     idle=$(cpu_ms)
-    sleep $idle_seconds
-    idle=$((($(cpu_ms) - idle) / idle_seconds))
+    sleep $pause_seconds
+    idle=$((($(cpu_ms) - idle) / pause_seconds))
     echo $(((cpu - idle * time / 1000) / scrapes)) >"$work/$1.cpu"
     echo "  $1: $(grep -c '^kafka_' "$work/metrics") series of Kafka, CPU $(<"$work/$1.cpu") ms and time $((time / scrapes)) ms for each scrape," \
-        "idle CPU $idle ms/s, RSS $(rss_mib) MiB"
+        "$first ms for the first, RSS $(rss_mib) MiB"
     stop
 }
 
 # judge WHAT EXPRESSION GOAL: prints the value of an expression, and checks it.
 judge() { awk "BEGIN { printf \"%s: %.2f (expected: %s)\n\", \"$1\", $2, \"$3\"; exit !($2 $3) }" || code=1; }
 
+part_scrapes() {
+    local variant
+    echo "$scrapes scrapes after $warm_ups"
+    for variant in agent exporter agent-cached exporter-cached preset; do measure_scrapes $variant; done
+    judge "CPU for a scrape, against jmx_exporter without its cache" "$(<"$work/agent.cpu") / $(<"$work/exporter.cpu")" '<= 0.1'
+    judge "CPU for a scrape, against jmx_exporter with its cache" "$(<"$work/agent-cached.cpu") / $(<"$work/exporter-cached.cpu")" '<= 0.2'
+}
+
+part_idle() {
+    local cpu
+    start preset
+    sleep 30 # The broker registers the MBeans of its partitions.
+    cpu=$(agent_cpu_us)
+    sleep "$idle_seconds"
+    judge "CPU of the agent's threads in the idle broker, in ms for each second" "$(($(agent_cpu_us) - cpu)) / 1000 / $idle_seconds" '<= 4'
+    stop
+}
+
+part_starts() {
+    local variants=(plain preset agent exporter) round turn variant
+    echo "medians of $starts starts"
+    for ((round = 0; round < starts; round++)); do
+        # Each start makes the metadata log longer, so each round begins with another variant.
+        for turn in "${!variants[@]}"; do measure_start "${variants[(round + turn) % ${#variants[@]}]}"; done
+    done
+    for variant in "${variants[@]}"; do
+        echo "  $variant: first line of the log after $(median "$variant.first-line") ms," \
+            "started after $(median "$variant.started") ms ($(range "$variant.started")), RSS $(median "$variant.rss") MiB ($(range "$variant.rss"))"
+    done
+    judge "seconds that the preset adds to the start" "($(median preset.started) - $(median plain.started)) / 1000" '<= 0.5'
+}
+
 mvn -q -DskipTests -Phosts -pl netty-http/agent,examples/hosts/agent-kafka -am package
 class_path=$(<examples/hosts/agent-kafka/target/class-path.txt)
-agent=netty-http/agent/target/outrigger-agent.jar
+agent=${AGENT:-netty-http/agent/target/outrigger-agent.jar}
 exporter=examples/hosts/agent-check/target/jmx_prometheus_javaagent.jar
 echo "$(grep -m 1 'model name' /proc/cpuinfo | sed 's/.*: //'), $(nproc) cores, load $(cut -d ' ' -f 1 /proc/loadavg);" \
     "$(java -version 2>&1 | sed -n 2p); ${jvm[*]}"
@@ -139,20 +184,12 @@ start plain
 produce
 stop
 
-echo "$scrapes scrapes after $warm_ups"
-for variant in agent exporter cached; do measure_scrapes $variant; done
-
-echo "medians of $starts starts"
-for ((round = 0; round < starts; round++)); do
-    # Each start makes the metadata log longer, so each round begins with another variant.
-    for turn in "${!variants[@]}"; do measure_start "${variants[(round + turn) % ${#variants[@]}]}"; done
+for part in $parts; do
+    case $part in
+        scrapes) part_scrapes ;;
+        idle) part_idle ;;
+        starts) part_starts ;;
+        *) echo "part: '$part' (expected: scrapes, idle or starts)" >&2 && exit 2 ;;
+    esac
 done
-for variant in "${variants[@]}"; do
-    echo "  $variant: first line of the log after $(median "$variant.first-line") ms," \
-        "started after $(median "$variant.started") ms ($(range "$variant.started")), RSS $(median "$variant.rss") MiB ($(range "$variant.rss"))"
-done
-
-judge "CPU for a scrape, against jmx_exporter without its cache" "$(<"$work/agent.cpu") / $(<"$work/exporter.cpu")" '<= 0.2'
-judge "CPU for a scrape, against jmx_exporter with its cache" "$(<"$work/agent.cpu") / $(<"$work/cached.cpu")" '< 1'
-judge "seconds added to the start" "($(median agent.started) - $(median plain.started)) / 1000" '<= 0.5'
 exit $code
