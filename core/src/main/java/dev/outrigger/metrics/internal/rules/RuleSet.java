@@ -1,0 +1,61 @@
+package dev.outrigger.metrics.internal.rules;
+
+import dev.outrigger.metrics.internal.model.FixedLabels;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import javax.management.ObjectName;
+
+/** All rules and options of a source. Thread-safe. */
+public final class RuleSet {
+
+    private final List<Rule> rules;
+    private final Naming naming;
+    private final Selection selection;
+    private final List<Customizer> customizers;
+
+    public RuleSet(List<Rule.Fields> rules, Naming naming, Selection selection, List<Customizer> customizers) {
+        this.rules = IntStream.range(0, rules.size())
+                .mapToObj(i -> new Rule(i, rules.get(i)))
+                .toList();
+        this.naming = naming;
+        this.selection = selection;
+        this.customizers = List.copyOf(customizers);
+    }
+
+    public List<Rule> rules() {
+        return rules;
+    }
+
+    public Naming naming() {
+        return naming;
+    }
+
+    public Selection selection() {
+        return selection;
+    }
+
+    /** Returns the first customizer that fits an MBean. */
+    public Optional<Customizer> customizer(ObjectName bean) {
+        return customizers.stream().filter(each -> each.fits(bean)).findFirst();
+    }
+
+    /** Returns a new plan. It does its work when it is first asked. */
+    public Plan plan(Leaf leaf) {
+        return new Plan(this, leaf);
+    }
+
+    /** Returns a series with the labels of a customizer, given by attribute, or the loss if a name is invalid or taken. */
+    public Outcome withLabels(Series series, Map<String, String> attributes) {
+        Map<String, String> labels = new TreeMap<>();
+        for (int i = 0; i < series.labels().size(); i++) {
+            labels.put(series.labels().name(i), series.labels().value(i));
+        }
+        attributes.forEach((name, value) -> labels.put(naming.label(name), value));
+        FixedLabels all = FixedLabels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
+        return new Series(
+                series.rule(), series.leaf(), series.name(), series.type(), all, series.ownHelp(), series.valueHead());
+    }
+}
