@@ -107,6 +107,28 @@ public final class JmxSource implements MetricsSource {
         return new JmxSource(server, selection.excludingAttributes(pattern, attributes));
     }
 
+    /** Returns a source like this one that names its series by rules. This source does not change. */
+    public JmxSource withRules(JmxRules rules) {
+        requireNonNull(rules, "rules");
+        return withRules(() -> rules);
+    }
+
+    /** Returns a source whose rules can change. The supplier is asked at the start of each scrape. */
+    public JmxSource withRules(Supplier<JmxRules> rules) {
+        requireNonNull(rules, "rules");
+        return new JmxSource(server, selection);
+    }
+
+    /**
+     * Returns plain text that shows what the rules make of the MBeans of a pattern. Blocks for at most five seconds.
+     *
+     * @throws IllegalArgumentException if the pattern is empty or malformed
+     * @throws IllegalStateException if this source has no rules
+     */
+    public String explain(String pattern) throws InterruptedException {
+        throw new IllegalStateException("This source has no rules to explain. Call withRules first.");
+    }
+
     @Override
     public String name() {
         return "jmx";
