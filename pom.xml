@@ -90,6 +90,7 @@
         <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
         <simpleclient.version>0.16.0</simpleclient.version>
         <slf4j.version>2.0.20</slf4j.version>
+        <snakeyaml.version>2.7</snakeyaml.version>
         <zstd-jni.version>1.5.7-17</zstd-jni.version>
 
         <archunit.version>1.5.1</archunit.version>

@@ -38,6 +38,13 @@
                 <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
             </exclusions>
         </dependency>
+        <!-- The files of jmx_exporter are YAML 1.1. The version is not managed, so that the products in the tests keep theirs. -->
+        <dependency>
+            <groupId>org.yaml</groupId>
+            <artifactId>snakeyaml</artifactId>
+            <version>${snakeyaml.version}</version>
+            <optional>true</optional>
+        </dependency>
 
         <dependency>
             <groupId>dev.outrigger</groupId>
@@ -144,6 +151,10 @@
                                 <relocation>
                                     <pattern>org.slf4j</pattern>
                                     <shadedPattern>${shaded.package}.slf4j</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>org.yaml.snakeyaml</pattern>
+                                    <shadedPattern>${shaded.package}.snakeyaml</shadedPattern>
                                 </relocation>
                                 <!-- Properties such as slf4j.provider. -->
                                 <relocation>
