@@ -61,7 +61,7 @@ final class ConfiguredChecks {
         String scope = AgentSettings.choice(settings, prefix + "scope", "local", "cluster", "external");
         CheckOptions options = OPTIONS.scope(CheckScope.valueOf(scope.toUpperCase(Locale.ROOT)));
         JmxCheck exists = settings.read(
-                        prefix + "mbeans", AgentSettings.PATTERNS, text -> JmxCheck.of(AgentSettings.patterns(text)))
+                        prefix + "mbeans", AgentSettings.PATTERNS, text -> JmxCheck.of(PlatformServer.view(), AgentSettings.patterns(text)))
                 .orElseThrow();
         JmxCheck check = withComparison(exists, settings, prefix);
         Optional<String> action = settings.read(prefix + "action", "what an operator should do", text -> text);
@@ -93,7 +93,7 @@ final class ConfiguredChecks {
     }
 
     private static boolean isMissing(JmxCheck exists) {
-        return !PlatformServer.exists() || exists.check().status() != HealthStatus.HEALTHY;
+        return exists.check().status() != HealthStatus.HEALTHY;
     }
 
     private static JmxCheck withComparison(JmxCheck exists, Settings settings, String prefix) {
@@ -134,9 +134,6 @@ final class ConfiguredChecks {
     }
 
     private static HealthResult run(JmxCheck exists, JmxCheck check, Optional<String> action) {
-        if (!PlatformServer.exists()) {
-            return HealthResult.unhealthy("the process has no MBeans yet");
-        }
         HealthResult result = check.check();
         if (result.status() == HealthStatus.HEALTHY) {
             return result;

@@ -1,7 +1,6 @@
 package dev.outrigger.agent;
 
 import dev.outrigger.metrics.JmxSource;
-import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.ops.OptionalRoute;
@@ -32,7 +31,7 @@ final class ConfiguredSidecar {
         OpsSidecarBuilder sidecar = settings.read("node-id", "a name without spaces", OpsSidecar::builder)
                 .orElseGet(() -> OpsSidecar.builder(hostName().replaceAll("[^!-~]", "_")))
                 .settings(settings)
-                .metrics(metrics(settings));
+                .metrics(mbeans(settings));
         Set<String> ownPatterns = UnmatchedPatterns.ownPatterns(settings);
         if (!ownPatterns.isEmpty()) {
             sidecar.metrics(new UnmatchedPatterns(ownPatterns));
@@ -70,21 +69,14 @@ final class ConfiguredSidecar {
         }
     }
 
-    private static MetricsSource metrics(Settings settings) {
-        JmxSource source = mbeans(settings);
-        return PlatformServer.onlyHostCanCreate()
-                ? MetricsSource.named(source.name(), () -> PlatformServer.exists() ? source.collect() : List.of())
-                : source;
-    }
-
     private static JmxSource mbeans(Settings settings) {
         String expected = AgentSettings.PATTERNS + ", or none";
         List<String> patterns = new ArrayList<>(JVM_MBEANS);
-        JmxSource source = JmxSource.of(patterns.toArray(String[]::new));
+        JmxSource source = JmxSource.of(PlatformServer.view(), patterns.toArray(String[]::new));
         for (String name : List.of("mbeans", "extra-mbeans")) {
             source = settings.read(name, expected, text -> {
                         patterns.addAll(List.of(AgentSettings.patterns(text)));
-                        return JmxSource.of(patterns.toArray(String[]::new));
+                        return JmxSource.of(PlatformServer.view(), patterns.toArray(String[]::new));
                     })
                     .orElse(source);
         }

@@ -1,29 +1,132 @@
 package dev.outrigger.agent;
 
-import java.lang.management.ManagementFactory;
-import java.util.stream.Stream;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.management.AttributeList;
+import javax.management.AttributeNotFoundException;
+import javax.management.InstanceNotFoundException;
+import javax.management.IntrospectionException;
+import javax.management.MBeanException;
+import javax.management.MBeanInfo;
+import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
+import javax.management.MalformedObjectNameException;
+import javax.management.ObjectName;
+import javax.management.QueryExp;
+import javax.management.ReflectionException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the platform's MBean server without creating it. To create it also starts {@code java.util.logging}, and the host may still want to
- * replace either.
+ * Shows what the platform's MBean server would have, without creating it: the host may still want to install its own, or its own log manager.
+ * The JVM's MBeans come from {@link JvmServer}, and all others from the host's server as soon as it has one. For any thread.
  */
-final class PlatformServer {
+final class PlatformServer extends ReadOnlyServer {
 
-    private PlatformServer() {}
+    private static final ObjectName RUNTIME = name("java.lang:type=Runtime");
 
-    /** Other servers of the host do not have the MBeans of the JVM. */
-    static boolean exists() {
-        return MBeanServerFactory.findMBeanServer(null).stream()
-                .anyMatch(server ->
-                        server.isRegistered(ManagementFactory.getRuntimeMXBean().getObjectName()));
+    /** To read its attributes starts the recorder. */
+    private static final ObjectName FLIGHT_RECORDER = name("jdk.management.jfr:type=FlightRecorder");
+
+    private static final PlatformServer VIEW = new PlatformServer(() -> MBeanServerFactory.findMBeanServer(null));
+
+    private final Supplier<List<MBeanServer>> allServers;
+
+    /** Those that the last query or count has found. To look for them takes a global lock, so the reads of MBeans do not. */
+    private volatile List<MBeanServer> hostServers = List.of();
+
+    PlatformServer(Supplier<List<MBeanServer>> allServers) {
+        this.allServers = allServers;
     }
 
-    /** Tells whether the options of the JVM name a replacement that only a class loader of the host can find, as in application servers. */
-    static boolean onlyHostCanCreate() {
-        return Stream.of("java.util.logging.manager", "javax.management.builder.initial")
-                .map(property -> System.getProperty(property, ""))
-                .anyMatch(name ->
-                        !name.isEmpty() && ClassLoader.getSystemResource(name.replace('.', '/') + ".class") == null);
+    /** Returns the server from which the agent reads all MBeans. It can list names, and read descriptions and attributes. */
+    static MBeanServer view() {
+        return VIEW;
+    }
+
+    private static ObjectName name(String text) {
+        try {
+            return new ObjectName(text);
+        } catch (MalformedObjectNameException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    @Override
+    public Set<ObjectName> queryNames(@Nullable ObjectName pattern, @Nullable QueryExp query) {
+        Set<ObjectName> names = new HashSet<>(JvmServer.INSTANCE.queryNames(pattern, query));
+        for (MBeanServer server : findHostServers()) {
+            names.addAll(server.queryNames(pattern, null));
+        }
+        names.remove(FLIGHT_RECORDER);
+        return names;
+    }
+
+    /** Changes when MBeans come or go. An MBean that two servers have counts twice. */
+    @Override
+    public Integer getMBeanCount() {
+        int count = JvmServer.INSTANCE.getMBeanCount();
+        for (MBeanServer server : findHostServers()) {
+            count += server.getMBeanCount();
+        }
+        return count;
+    }
+
+    /**
+     * Returns the platform's server, and before it the first one that the host has created, if that is another. Tomcat and Spring register in the
+     * first server that they find, which is the platform's only if somebody has created it early, as jmx_exporter does.
+     */
+    private List<MBeanServer> findHostServers() {
+        List<MBeanServer> all = allServers.get();
+        List<MBeanServer> found = all.size() <= 1
+                ? all
+                : all.stream()
+                        .filter(server -> server == all.get(0) || server.isRegistered(RUNTIME))
+                        .toList();
+        hostServers = found;
+        return found;
+    }
+
+    @Override
+    public boolean isRegistered(ObjectName name) {
+        return serverOf(name).isRegistered(name);
+    }
+
+    @Override
+    public MBeanInfo getMBeanInfo(ObjectName name)
+            throws InstanceNotFoundException, IntrospectionException, ReflectionException {
+        return serverOf(name).getMBeanInfo(name);
+    }
+
+    @Override
+    public Object getAttribute(ObjectName name, String attribute)
+            throws MBeanException, AttributeNotFoundException, InstanceNotFoundException, ReflectionException {
+        return serverOf(name).getAttribute(name, attribute);
+    }
+
+    @Override
+    public AttributeList getAttributes(ObjectName name, String[] attributes)
+            throws InstanceNotFoundException, ReflectionException {
+        return serverOf(name).getAttributes(name, attributes);
+    }
+
+    @Override
+    public ClassLoader getClassLoaderFor(ObjectName name) throws InstanceNotFoundException {
+        return serverOf(name).getClassLoaderFor(name);
+    }
+
+    /** Returns the server that has an MBean, or else any, which then says that it has none. */
+    private MBeanServer serverOf(ObjectName name) {
+        if (JvmServer.INSTANCE.isRegistered(name)) {
+            return JvmServer.INSTANCE;
+        }
+        List<MBeanServer> servers = hostServers.isEmpty() ? findHostServers() : hostServers;
+        for (int i = servers.size() - 1; i >= 0; i--) {
+            if (i == 0 || servers.get(i).isRegistered(name)) {
+                return servers.get(i);
+            }
+        }
+        return JvmServer.INSTANCE;
     }
 }

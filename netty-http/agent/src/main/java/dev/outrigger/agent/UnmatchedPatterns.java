@@ -43,16 +43,13 @@ final class UnmatchedPatterns implements MetricsSource {
 
     @Override
     public List<MetricFamily> collect() {
-        // A scrape creates the MBean server, unless only the host can.
-        if (!unmatched.isEmpty() && (PlatformServer.exists() || !PlatformServer.onlyHostCanCreate())) {
-            List.copyOf(unmatched).forEach(this::lookUp);
-            warned = true;
-        }
+        List.copyOf(unmatched).forEach(this::lookUp);
+        warned = true;
         return List.of();
     }
 
     private void lookUp(String pattern) {
-        if (JmxCheck.of(pattern).check().status() == HealthStatus.HEALTHY) {
+        if (JmxCheck.of(PlatformServer.view(), pattern).check().status() == HealthStatus.HEALTHY) {
             unmatched.remove(pattern);
             if (warned) {
                 Agent.LOG.info("metrics: an MBean now matches {}", pattern);
