@@ -2,12 +2,14 @@ package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.internal.jmx.JmxFamilies.Sample;
 import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.Attribute;
 import javax.management.AttributeNotFoundException;
 import javax.management.InstanceNotFoundException;
@@ -39,7 +41,7 @@ public final class JmxBean {
     private volatile Kind kind;
 
     /** The attributes that may hold numbers. */
-    private String[] attributes = {};
+    private volatile String[] attributes = {};
 
     /** Those that are asked for in one call. The others threw: that call would hide why, and run their getters a second time. */
     private String[] together = {};
@@ -47,7 +49,10 @@ public final class JmxBean {
     /** The same as {@link #attributes}, if the host has excluded some. */
     private Set<String> wanted = Set.of();
 
-    private int scrapesLeft;
+    /** Some MBeans return attributes that they do not declare. */
+    private volatile boolean returnsOthers;
+
+    private final AtomicInteger scrapesLeft = new AtomicInteger();
 
     /** Creates the memory of an MBean that was not read yet. */
     public JmxBean(ObjectName name, JmxSelection selection) {
@@ -90,6 +95,19 @@ public final class JmxBean {
         return kind;
     }
 
+    /**
+     * Tells whether a scrape with this filter must read the MBean. A scrape that skips an MBean of a requested domain counts towards
+     * the next look at its attributes, so that a new one is found.
+     */
+    boolean isSelectedBy(NameFilter filter) {
+        if (filter.names().isEmpty()) {
+            return true;
+        }
+        List<String> requested = names.withoutDomain(filter.names());
+        return !requested.isEmpty()
+                && (returnsOthers || JmxNames.mayGive(attributes, requested) || scrapesLeft.getAndDecrement() <= 0);
+    }
+
     /** Returns the result for an MBean that gave no numbers at all. */
     public Numbers failed(Throwable cause) {
         return new Numbers(name, List.of(), List.of(new FailedFamily(name.toString(), cause)));
@@ -100,7 +118,7 @@ public final class JmxBean {
         try {
             return readAttributes(server);
         } catch (InstanceNotFoundException e) {
-            scrapesLeft = 0;
+            scrapesLeft.set(0);
             return new Numbers(name, List.of(), List.of()); // It was unregistered a moment ago.
         } catch (Throwable e) { // An MBean is anybody's code, and any error of it is to cost its own numbers only.
             return failed(e);
@@ -108,7 +126,7 @@ public final class JmxBean {
     }
 
     private Numbers readAttributes(MBeanServer server) throws JMException {
-        boolean refreshed = scrapesLeft-- <= 0;
+        boolean refreshed = scrapesLeft.getAndDecrement() <= 0;
         if (refreshed) {
             refresh(server);
         }
@@ -118,6 +136,7 @@ public final class JmxBean {
             values.removeIf(value -> !wanted.contains(value.getName()));
         }
         JmxValues numbers = new JmxValues(name, names);
+        int absent = 0;
         for (String attribute : missing(values)) {
             try {
                 values.add(new Attribute(attribute, server.getAttribute(name, attribute)));
@@ -126,10 +145,11 @@ public final class JmxBean {
             } catch (JMException | RuntimeException e) {
                 List<String> others = new ArrayList<>(Arrays.asList(together));
                 if (others.remove(attribute) && e instanceof AttributeNotFoundException && !refreshed) {
-                    scrapesLeft = 0; // It has other attributes by now.
+                    scrapesLeft.set(0); // It has other attributes by now.
                     return readAttributes(server);
                 }
                 together = others.toArray(new String[0]);
+                absent++;
                 // This is how an MBean says that it has no such number, as the memory pools of the JDK do for
                 // thresholds.
                 if (!(e.getCause() instanceof UnsupportedOperationException)) {
@@ -140,6 +160,7 @@ public final class JmxBean {
         if (fault != null && values.stream().allMatch(value -> value.getValue() == null)) {
             return failed(fault);
         }
+        returnsOthers = values.size() + absent > attributes.length;
         values.forEach(numbers::add);
         return numbers.end();
     }
@@ -158,7 +179,7 @@ public final class JmxBean {
         together = attributes;
         wanted = selection.excludesAttributesOf(name) ? numeric : Set.of();
         boolean fixed = "true".equals(info.getDescriptor().getFieldValue(JMX.IMMUTABLE_INFO_FIELD));
-        scrapesLeft = (fixed ? SCRAPES_UNTIL_REFRESH_OF_FIXED : SCRAPES_UNTIL_REFRESH) - 1;
+        scrapesLeft.set((fixed ? SCRAPES_UNTIL_REFRESH_OF_FIXED : SCRAPES_UNTIL_REFRESH) - 1);
     }
 
     /** The ids of threads measure nothing. Nor do the lists of the flight recorder, and to read them starts it. */

@@ -4,6 +4,7 @@ import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
 import dev.outrigger.metrics.internal.jmx.JmxBean.Numbers;
 import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -104,6 +105,11 @@ public final class JmxCalls extends SourceCalls<Numbers> {
         @Override
         public Object kind() {
             return bean.kind();
+        }
+
+        @Override
+        public boolean isSelectedBy(NameFilter filter) {
+            return bean.isSelectedBy(filter);
         }
 
         @Override

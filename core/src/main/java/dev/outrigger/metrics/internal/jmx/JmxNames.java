@@ -24,6 +24,10 @@ final class JmxNames {
     private static final char SEPARATOR = '\0';
 
     private final String domain;
+
+    /** What the names of all families begin with. */
+    private final String prefix;
+
     private final Row top;
     private final Recent<String, Family> families = new Recent<>();
     private final Recent<RowKey, Row> rows = new Recent<>();
@@ -40,6 +44,7 @@ final class JmxNames {
             values.add(value.startsWith("\"") ? ObjectName.unquote(value) : value);
         });
         this.domain = name.getDomain();
+        this.prefix = (MetricNames.sanitize(domain) + "_").intern();
         this.top = new Row(labels, values);
     }
 
@@ -109,6 +114,28 @@ final class JmxNames {
         return MetricNames.sanitize(domain) + top.series().identity();
     }
 
+    /** Returns the rest of each metric name that begins with the domain. For any thread. */
+    List<String> withoutDomain(Set<String> metrics) {
+        List<String> rests = new ArrayList<>(0);
+        for (String metric : metrics) {
+            if (metric.startsWith(prefix)) {
+                rests.add(metric.substring(prefix.length()));
+            }
+        }
+        return rests;
+    }
+
+    /** Tells whether one of the attributes, or an item of it, can have one of these names after its domain. */
+    static boolean mayGive(String[] attributes, List<String> rests) {
+        for (String attribute : attributes) {
+            String start = MetricNames.snakeCase(attribute);
+            if (rests.stream().anyMatch(rest -> rest.startsWith(start))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     Row top() {
         return top;
     }
@@ -148,7 +175,7 @@ final class JmxNames {
             families.entries.values().forEach(entry -> names.add(entry.value.name));
             taken = names;
         }
-        String name = MetricNames.sanitize(domain) + "_" + MetricNames.snakeCase(path);
+        String name = prefix + MetricNames.snakeCase(path);
         while (!taken.add(name)) {
             name += "_2";
         }
