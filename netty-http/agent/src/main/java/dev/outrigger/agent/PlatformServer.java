@@ -3,6 +3,7 @@ package dev.outrigger.agent;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.management.AttributeList;
 import javax.management.AttributeNotFoundException;
@@ -24,25 +25,57 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlatformServer extends ReadOnlyServer {
 
+    static final String REFUSAL_REMEDY =
+            "The agent acts as no user of the product, so let callers without a user read these MBeans.";
+
     private static final ObjectName RUNTIME = name("java.lang:type=Runtime");
+
+    /** Unlike the other MBeans of the JVM, a host cannot get this one and put it into a server of its own. */
+    private static final ObjectName DIAGNOSTIC_COMMAND = name("com.sun.management:type=DiagnosticCommand");
 
     /** To read its attributes starts the recorder. */
     private static final ObjectName FLIGHT_RECORDER = name("jdk.management.jfr:type=FlightRecorder");
 
-    private static final PlatformServer VIEW = new PlatformServer(() -> MBeanServerFactory.findMBeanServer(null));
+    private static final PlatformServer VIEW = new PlatformServer(PlatformServer::allServers, false);
+    private static final PlatformServer STRICT_VIEW = new PlatformServer(PlatformServer::allServers, true);
 
     private final Supplier<List<MBeanServer>> allServers;
+    private final boolean strict;
+    private final AtomicBoolean refusalLogged = new AtomicBoolean();
 
     /** Those that the last query or count has found. To look for them takes a global lock, so the reads of MBeans do not. */
     private volatile List<MBeanServer> hostServers = List.of();
 
-    PlatformServer(Supplier<List<MBeanServer>> allServers) {
+    PlatformServer(Supplier<List<MBeanServer>> allServers, boolean strict) {
         this.allServers = allServers;
+        this.strict = strict;
     }
 
-    /** Returns the server from which the agent reads all MBeans. It can list names, and read descriptions and attributes. */
+    /**
+     * Returns the server for metrics. It can list names, and read descriptions and attributes. If the host refuses to list its MBeans, it logs that
+     * once and still has those of the JVM.
+     */
     static MBeanServer view() {
         return VIEW;
+    }
+
+    /** Returns the server for those who must tell a refusal from a missing MBean. Its queries throw the host's {@link SecurityException}. */
+    static MBeanServer strictView() {
+        return STRICT_VIEW;
+    }
+
+    /** Tells whether the host has created the platform's server. Always false in a JVM without diagnostic commands. */
+    static boolean exists() {
+        return allServers().stream().anyMatch(server -> server.isRegistered(DIAGNOSTIC_COMMAND));
+    }
+
+    /** Tells whether the host has created any server, and so can have MBeans. */
+    static boolean hostHasServer() {
+        return !allServers().isEmpty();
+    }
+
+    private static List<MBeanServer> allServers() {
+        return MBeanServerFactory.findMBeanServer(null);
     }
 
     private static ObjectName name(String text) {
@@ -55,9 +88,24 @@ final class PlatformServer extends ReadOnlyServer {
 
     @Override
     public Set<ObjectName> queryNames(@Nullable ObjectName pattern, @Nullable QueryExp query) {
-        Set<ObjectName> names = new HashSet<>(JvmServer.INSTANCE.queryNames(pattern, query));
+        Set<ObjectName> ofJvm = JvmServer.INSTANCE.queryNames(pattern, query);
+        Set<ObjectName> names = new HashSet<>(ofJvm);
         for (MBeanServer server : findHostServers()) {
-            names.addAll(server.queryNames(pattern, null));
+            try {
+                Set<ObjectName> ofHost = server.queryNames(pattern, null);
+                if (ofHost != null) { // A guard of Artemis returns null while the broker starts.
+                    names.addAll(ofHost);
+                }
+            } catch (SecurityException e) {
+                if (strict && ofJvm.isEmpty()) {
+                    throw e;
+                } else if (!strict && !refusalLogged.getAndSet(true)) {
+                    Agent.LOG.warn(
+                            "metrics: the product refuses to list its MBeans, so only those of the JVM are served. {} The refusal: {}",
+                            REFUSAL_REMEDY,
+                            e.toString());
+                }
+            }
         }
         names.remove(FLIGHT_RECORDER);
         return names;
