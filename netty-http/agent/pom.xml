@@ -27,6 +27,15 @@
     </properties>
 
     <dependencies>
+        <!-- The series jvm_* and process_* of jmx_exporter. They have no exemplars, so they need no tracer. -->
+        <dependency>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
+            <optional>true</optional>
+            <exclusions>
+                <exclusion><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-tracer-initializer</artifactId></exclusion>
+            </exclusions>
+        </dependency>
         <!-- Optional, so that a build that fetches the agent does not get the library too. -->
         <dependency>
             <groupId>dev.outrigger</groupId>
@@ -144,6 +153,23 @@
                                     <pattern>io.prometheus</pattern>
                                     <shadedPattern>${shaded.package}.prometheus</shadedPattern>
                                 </relocation>
+                                <!-- Where client_java looks for its settings. Those of the host are not for our copy, which would fail on an unknown one. -->
+                                <relocation>
+                                    <pattern>prometheus.properties</pattern>
+                                    <shadedPattern>${shaded.package}.prometheus.properties</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>prometheus.config</pattern>
+                                    <shadedPattern>${shaded.package}.prometheus.config</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>PROMETHEUS_CONFIG</pattern>
+                                    <shadedPattern>SHADED_PROMETHEUS_CONFIG</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>IO_PROMETHEUS</pattern>
+                                    <shadedPattern>SHADED_IO_PROMETHEUS</shadedPattern>
+                                </relocation>
                                 <relocation>
                                     <pattern>org.jspecify</pattern>
                                     <shadedPattern>${shaded.package}.jspecify</shadedPattern>
@@ -173,6 +199,15 @@
                                         <exclude>META-INF/services/reactor.*</exclude>
                                         <exclude>META-INF/versions/**</exclude>
                                     </excludes>
+                                </filter>
+                                <!-- The series of the JVM come from callbacks, and need no metric that keeps a state. -->
+                                <filter>
+                                    <artifact>io.prometheus:prometheus-metrics-core</artifact>
+                                    <includes>
+                                        <include>**/metrics/Metric*</include>
+                                        <include>**/metrics/*Callback*</include>
+                                        <include>**/metrics/Info*</include>
+                                    </includes>
                                 </filter>
                             </filters>
                             <transformers>
