@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class JmxBean {
 
     /** Some hosts add attributes to an MBean that is there already. */
-    private static final int SCRAPES_UNTIL_REFRESH = 4;
+    static final int SCRAPES_UNTIL_REFRESH = 4;
 
     /** An MBean that declares its attributes as fixed can only be replaced by another one of the same name. */
-    private static final int SCRAPES_UNTIL_REFRESH_OF_FIXED = 64;
+    static final int SCRAPES_UNTIL_REFRESH_OF_FIXED = 64;
 
     private final ObjectName name;
     private final JmxNames names;
@@ -78,8 +78,7 @@ public final class JmxBean {
         }
     }
 
-    private record Kind(
-            String domain, @Nullable String type, @Nullable String className) {}
+    record Kind(String domain, @Nullable String type, @Nullable String className) {}
 
     public ObjectName name() {
         return name;

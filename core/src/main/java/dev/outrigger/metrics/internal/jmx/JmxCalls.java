@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import javax.management.MBeanServer;
@@ -19,11 +18,9 @@ import javax.management.ObjectName;
 /** The calls for MBeans: one finds those that match, then there is one for each. */
 public final class JmxCalls extends SourceCalls<Numbers> {
 
-    /** To query the names of thousands of MBeans takes a quarter of a scrape. */
-    private static final int SCRAPES_UNTIL_QUERY = 4;
-
     private final Supplier<MBeanServer> mbeanServer;
     private final JmxSelection selection;
+    private final NameQuery query;
 
     /** All MBeans of the last scrape, and those of them that are read. Used by one call at a time. */
     private Map<ObjectName, JmxBean> known = Map.of();
@@ -33,12 +30,10 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     /** One for each MBean that is not read, since it would repeat the series of another. */
     private List<Numbers> duplicates = List.of();
 
-    private int mbeanCount;
-    private int scrapesLeft;
-
     public JmxCalls(Supplier<MBeanServer> mbeanServer, JmxSelection selection) {
         this.mbeanServer = mbeanServer;
         this.selection = selection;
+        this.query = new NameQuery(selection::beans);
     }
 
     @Override
@@ -58,20 +53,13 @@ public final class JmxCalls extends SourceCalls<Numbers> {
 
     /** The MBeans that match now, each with what is remembered of it; those that are gone are forgotten. */
     private List<BeanCall> presentBeans(MBeanServer server) {
-        int count = server.getMBeanCount();
-        if (count == mbeanCount && scrapesLeft-- > 0 && known.keySet().stream().allMatch(server::isRegistered)) {
-            return beans;
-        }
-        mbeanCount = count;
-        scrapesLeft = SCRAPES_UNTIL_QUERY - 1;
-        Set<ObjectName> names = selection.beans(server);
-        if (!names.equals(known.keySet())) {
+        query.changed(server, known.keySet()).ifPresent(names -> {
             Map<ObjectName, JmxBean> present = new TreeMap<>();
             names.forEach(name ->
                     present.put(name, known.containsKey(name) ? known.get(name) : new JmxBean(name, selection)));
             known = present;
             separateDuplicates(present.values(), server);
-        }
+        });
         return beans;
     }
 

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** Finds the numbers in the values of one read of an MBean. A value that throws costs only itself. For one thread. */
 final class JmxValues {
 
-    private static final int MAX_DEPTH = 32;
+    static final int MAX_DEPTH = 32;
 
     /** The most rows, elements and items in one attribute. Each may become a series, and takes heap of the host. */
-    private static final int MAX_PARTS = 100_000;
+    static final int MAX_PARTS = 100_000;
 
     private static final List<String> KEY = List.of("key");
     private static final List<String> INDEX = List.of("index");
@@ -178,7 +178,7 @@ final class JmxValues {
         }
     }
 
-    private static String text(@Nullable Object key) {
+    static String text(@Nullable Object key) {
         if (key != null && key.getClass().isArray()) { // Its own text is an address, which differs at each scrape.
             String nested = Arrays.deepToString(new Object[] {key});
             return nested.substring(1, nested.length() - 1);

@@ -1,0 +1,33 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+/** Finds out whether the MBeans of a source have changed, mostly without a query. For one thread at a time. */
+final class NameQuery {
+
+    /** To query the names of thousands of MBeans takes a quarter of a scrape. */
+    private static final int SCRAPES_UNTIL_QUERY = 4;
+
+    private final Function<MBeanServer, Set<ObjectName>> query;
+    private int mbeanCount;
+    private int scrapesLeft;
+
+    NameQuery(Function<MBeanServer, Set<ObjectName>> query) {
+        this.query = query;
+    }
+
+    /** Returns the names that match now, unless they are the known ones. Called once for each scrape. */
+    Optional<Set<ObjectName>> changed(MBeanServer server, Set<ObjectName> known) {
+        int count = server.getMBeanCount();
+        if (count == mbeanCount && scrapesLeft-- > 0 && known.stream().allMatch(server::isRegistered)) {
+            return Optional.empty();
+        }
+        mbeanCount = count;
+        scrapesLeft = SCRAPES_UNTIL_QUERY - 1;
+        return Optional.of(query.apply(server)).filter(names -> !names.equals(known));
+    }
+}
