@@ -14,4 +14,9 @@ public interface LaneExecutor extends Executor {
 
     /** Removes the additional thread after the call has returned. */
     void removeSpareThread();
+
+    /** Returns whether the lane is closed, so that a long task can end early. */
+    default boolean isClosed() {
+        return false;
+    }
 }

@@ -109,6 +109,11 @@ public final class WorkerPool implements LaneExecutor {
         executor.setMaximumPoolSize(executor.getMaximumPoolSize() - 1);
     }
 
+    @Override
+    public boolean isClosed() {
+        return executor.isShutdown();
+    }
+
     /** Rejects new tasks, and waits a moment for the threads. One whose handler hangs ends when that returns. */
     void close() {
         executor.shutdown();
