@@ -2,14 +2,18 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.metrics.internal.collect.SourceCalls;
 import dev.outrigger.metrics.internal.jmx.JmxCalls;
 import dev.outrigger.metrics.internal.jmx.JmxSelection;
+import dev.outrigger.metrics.internal.jmx.RuleCalls;
+import dev.outrigger.text.ObjectNames;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the host's MBeans as metrics: every numeric and boolean attribute of the MBeans whose names match a pattern.
@@ -18,7 +22,8 @@ import javax.management.ObjectName;
  * .metrics(JmxSource.of("kafka.server:*", "java.lang:type=GarbageCollector,*"))
  * }</pre>
  *
- * <p>Metric names follow a fixed scheme. To change a name, use relabeling in Prometheus.
+ * <p>Metric names follow a fixed scheme. To change a name, use relabeling in Prometheus, or {@linkplain
+ * #withRules(JmxRules) rules}.
  *
  * <ul>
  *   <li>The name is the domain and the attribute in snake case: {@code kafka.server} and {@code OneMinuteRate} give
@@ -52,15 +57,19 @@ public final class JmxSource implements MetricsSource {
     /** Half of Prometheus' default timeout, so that a source that wraps this one still returns in time. */
     private static final Duration OWN_TIMEOUT = Duration.ofSeconds(5);
 
-    final JmxCalls calls;
+    final SourceCalls<?> calls;
 
     private final Supplier<MBeanServer> server;
     private final JmxSelection selection;
+    private final @Nullable Supplier<JmxRules> rules;
 
-    private JmxSource(Supplier<MBeanServer> server, JmxSelection selection) {
+    private JmxSource(Supplier<MBeanServer> server, JmxSelection selection, @Nullable Supplier<JmxRules> rules) {
         this.server = server;
         this.selection = selection;
-        this.calls = new JmxCalls(server, selection);
+        this.rules = rules;
+        this.calls = rules == null
+                ? new JmxCalls(server, selection)
+                : new RuleCalls(server, selection, () -> requireNonNull(rules.get(), "rules").set).asSourceCalls();
     }
 
     /**
@@ -73,13 +82,13 @@ public final class JmxSource implements MetricsSource {
      * @throws IllegalArgumentException if there is no pattern, or one is malformed
      */
     public static JmxSource of(String... patterns) {
-        return new JmxSource(ManagementFactory::getPlatformMBeanServer, JmxSelection.of(patterns));
+        return new JmxSource(ManagementFactory::getPlatformMBeanServer, JmxSelection.of(patterns), null);
     }
 
     /** Returns a source over the MBeans of another server, as {@link #of(String...)} does. */
     public static JmxSource of(MBeanServer server, String... patterns) {
         requireNonNull(server, "server");
-        return new JmxSource(() -> server, JmxSelection.of(patterns));
+        return new JmxSource(() -> server, JmxSelection.of(patterns), null);
     }
 
     /**
@@ -91,7 +100,7 @@ public final class JmxSource implements MetricsSource {
      * @throws IllegalArgumentException if a pattern is empty or malformed
      */
     public JmxSource excluding(String... patterns) {
-        return new JmxSource(server, selection.excluding(patterns));
+        return new JmxSource(server, selection.excluding(patterns), rules);
     }
 
     /**
@@ -104,28 +113,58 @@ public final class JmxSource implements MetricsSource {
      * @throws IllegalArgumentException if the pattern is empty or malformed, or an attribute is empty, or there is none
      */
     public JmxSource excludingAttributes(String pattern, String... attributes) {
-        return new JmxSource(server, selection.excludingAttributes(pattern, attributes));
+        return new JmxSource(server, selection.excludingAttributes(pattern, attributes), rules);
     }
 
-    /** Returns a source like this one that names its series by rules. This source does not change. */
+    /**
+     * Returns a source like this one that reads and names values as Prometheus' jmx_exporter does, and not by the fixed
+     * scheme. This source does not change. An MBean or attribute is read only if both this source and the rules allow it.
+     *
+     * <p>Rules see numbers, booleans, strings, dates and enums, also in an {@code Optional} and in composite and tabular
+     * data. NaN is served. Arrays, collections and maps give nothing, and a getter that throws is no error.
+     *
+     * <p>The rules are applied to an attribute when it first appears, and again only if they depend on its value. A number
+     * that no rule matches is not read. If no Java interface declares its type, it is read once in 64 scrapes, since it
+     * might have become a text. If a scrape ends before the rules are applied to all new MBeans, it omits the series of
+     * these MBeans, and the work goes on.
+     *
+     * <p>A sample is left out, counted as an error and logged with {@linkplain JmxRule.Builder#origin the origin of its
+     * rule} if the rule fails, if it is a negative counter, or if any other source has its name.
+     *
+     * <p>The source also serves {@code jmx_scrape_duration_seconds}, {@code jmx_scrape_cached_beans} and
+     * {@code jmx_scrape_error}, which is 1 if the scrape could not list the MBeans or had no time for all of them.
+     */
     public JmxSource withRules(JmxRules rules) {
         requireNonNull(rules, "rules");
         return withRules(() -> rules);
     }
 
-    /** Returns a source whose rules can change. The supplier is asked at the start of each scrape. */
+    /**
+     * Returns a source whose rules can change, and which is otherwise as {@link #withRules(JmxRules)} describes.
+     *
+     * @param rules is asked at the start of each scrape and each {@linkplain #explain explanation}, on any thread but the
+     *     event loop. Return the same instance while nothing changes: another one is applied to all attributes anew. If it
+     *     throws, the scrape has no series of MBeans
+     */
     public JmxSource withRules(Supplier<JmxRules> rules) {
-        requireNonNull(rules, "rules");
-        return new JmxSource(server, selection);
+        return new JmxSource(server, selection, requireNonNull(rules, "rules"));
     }
 
     /**
-     * Returns plain text that shows what the rules make of the MBeans of a pattern. Blocks for at most five seconds.
+     * Returns plain text that shows, for each value of some MBeans, the text that rules see, the rule that matches and the
+     * series. It ends with the rules that match none of these values. The text is for people, and its form may change.
      *
+     * <p>It has the values of all attributes, which can be secrets. Reading them takes at most five seconds, and does not
+     * affect scrapes. The list of values is cut after about a million characters, and each line after a thousand.
+     *
+     * @param pattern the MBeans, as for {@link #excluding}
      * @throws IllegalArgumentException if the pattern is empty or malformed
      * @throws IllegalStateException if this source has no rules
      */
     public String explain(String pattern) throws InterruptedException {
+        if (calls instanceof RuleCalls withRules) {
+            return withRules.explain(ObjectNames.typed(pattern), OWN_TIMEOUT);
+        }
         throw new IllegalStateException("This source has no rules to explain. Call withRules first.");
     }
 

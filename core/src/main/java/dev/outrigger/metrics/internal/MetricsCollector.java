@@ -14,16 +14,19 @@ import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.metrics.internal.model.SampleLoss;
 import dev.outrigger.metrics.internal.repair.FamilyMerger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Collects the families of several sources. A {@linkplain HostCall call} that throws or hangs costs only its own families.
@@ -81,9 +84,10 @@ public final class MetricsCollector {
     private MetricsSnapshot snapshot(List<Outcome> outcomes) {
         SnapshotBuilder snapshot = new SnapshotBuilder();
         snapshot.add("", errorFamily);
-        for (int i = 0; i < outcomes.size(); i++) {
-            snapshot.addAll(sourceNames.get(i), outcomes.get(i));
-        }
+        IntStream.range(0, outcomes.size())
+                .boxed()
+                .sorted(Comparator.comparing(i -> calls.get(i).yieldsNames()))
+                .forEachOrdered(i -> snapshot.addAll(sourceNames.get(i), outcomes.get(i)));
         return new MetricsSnapshot(snapshot.families, snapshot.names, errors);
     }
 
@@ -116,15 +120,24 @@ public final class MetricsCollector {
                 names.addAll(metadata.usedNames());
                 families.add(new SourceFamily(source, family));
             } else {
-                String name = metadata.base() + Metadata.suffixOf(family.type()).text();
-                String message = "metric name: '" + name + "' (expected: not used before)";
-                lose(source, FailedFamily.unnamed(new IllegalArgumentException(message)));
+                lose(source, clash(family));
             }
         }
 
+        private FailedFamily clash(Family family) {
+            String name = family.metadata().base() + Metadata.suffixOf(family.type()).text();
+            String origin = family.content().origin();
+            if (origin.isEmpty()) {
+                String message = "metric name: '" + name + "' (expected: not used before)";
+                return FailedFamily.unnamed(new IllegalArgumentException(message));
+            }
+            String message = "Another source serves the metric " + name + ". Give the rule another name.";
+            return new FailedFamily(origin + " (" + name + ")", new SampleLoss(message));
+        }
+
         private void lose(String source, FailedFamily failed) {
-            Failure failure =
-                    new Failure(failed.name().isEmpty() ? Stage.COLLECT : Stage.FAMILY, source, failed.name());
+            Stage part = failed.cause() instanceof SampleLoss ? Stage.SAMPLES : Stage.FAMILY;
+            Failure failure = new Failure(failed.name().isEmpty() ? Stage.COLLECT : part, source, failed.name());
             lost.add(failure);
             errors.recordFailure(failure, failed.cause());
         }

@@ -36,7 +36,7 @@ final class ScrapeErrors {
     /** After so many errors of a source, one more is logged for each collection. */
     private static final int LOG_BURST = 1_000;
 
-    /** A family that was incomplete is forgotten after so many collections in which it was not written. */
+    /** A family that was incomplete or has lost samples is forgotten after so many collections without that error. */
     private static final int COLLECTIONS_REMEMBERED = 100;
 
     private final Map<String, SourceErrors> sources;
@@ -104,7 +104,7 @@ final class ScrapeErrors {
         errors.endCollection();
         if (!lost.contains(new Failure(Stage.COLLECT, source, ""))) {
             for (Failure failure : errors.failing.keySet()) {
-                if (failure.stage() != Stage.RENDER && !lost.contains(failure)) {
+                if ((failure.stage() == Stage.COLLECT || failure.stage() == Stage.FAMILY) && !lost.contains(failure)) {
                     recordSuccess(failure);
                 }
             }
@@ -115,6 +115,7 @@ final class ScrapeErrors {
     enum Stage {
         COLLECT("metrics source failed: its families are missing from the scrape"),
         FAMILY("metric family left out of the scrape"),
+        SAMPLES("samples left out of the scrape"),
         RENDER("metric family incomplete");
 
         private final String message;

@@ -165,7 +165,7 @@ final class SharedCollector {
                 if (equals(current)) {
                     current = null;
                 }
-                run.stop();
+                run.stop(() -> !lane.isClosed());
                 if (nextTick != null) {
                     nextTick.cancel();
                 }

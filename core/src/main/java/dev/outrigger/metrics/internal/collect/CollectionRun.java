@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -68,10 +69,10 @@ public final class CollectionRun {
             while (!finished.await(TICK.toNanos(), TimeUnit.NANOSECONDS) && System.nanoTime() - endNanos < 0) {
                 run.tick(workers);
             }
-            run.stop();
+            run.stop(() -> true);
             return run.outcomes().get(0);
         } finally {
-            run.stop();
+            run.stop(() -> true);
             run.release();
         }
     }
@@ -126,12 +127,16 @@ public final class CollectionRun {
         return outcomes;
     }
 
-    /** Starts no further call. */
-    public void stop() {
-        sources.forEach(SourceRun::stop);
+    /**
+     * Starts no further call, apart from those that {@linkplain HostCall#preparesLaterScrapes() prepare later scrapes}.
+     *
+     * @param mayPrepare is asked before each of those
+     */
+    public void stop(BooleanSupplier mayPrepare) {
+        sources.forEach(source -> source.stop(mayPrepare));
     }
 
-    /** Lets go of the values, after {@link #stop()}. */
+    /** Lets go of the values, after {@link #stop}. */
     public void release() {
         sources.forEach(SourceRun::release);
     }

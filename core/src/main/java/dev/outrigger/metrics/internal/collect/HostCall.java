@@ -58,6 +58,19 @@ public interface HostCall<T> {
         return true;
     }
 
+    /** Returns whether the call is made even after its collection has ended, by a thread that still works on that. */
+    default boolean preparesLaterScrapes() {
+        return false;
+    }
+
+    /**
+     * Returns what stands for the value if the time is over before the call has returned. Without it, the call counts as
+     * an error. Not asked if the call waits for others that hang.
+     */
+    default Optional<T> ifLate(boolean started) {
+        return Optional.empty();
+    }
+
     /** Calls the host. */
     Result<T> run() throws Exception;
 

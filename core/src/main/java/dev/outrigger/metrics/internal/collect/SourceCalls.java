@@ -21,6 +21,11 @@ public abstract class SourceCalls<T> {
     /** Makes families of the values, which are in the order of the calls. Writing these families runs no code of the host. */
     protected abstract List<Collected> families(List<T> values);
 
+    /** Returns whether this source loses a metric name to every other source, and not only to earlier ones. */
+    public boolean yieldsNames() {
+        return false;
+    }
+
     /** Makes all calls on this thread, for a host that wraps the source. */
     public final List<MetricFamily> collectHere() {
         return new ArrayList<>(CollectionRun.runHere(this).families());

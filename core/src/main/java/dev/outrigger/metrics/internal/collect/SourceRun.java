@@ -11,7 +11,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,7 @@ final class SourceRun<T> {
     private boolean claimed;
     private boolean workerExpected;
     private boolean stopped;
+    private BooleanSupplier mayPrepare = () -> false;
     private long latestStartNanos;
 
     /** @param budgetNanos how long the collection may take */
@@ -124,10 +127,11 @@ final class SourceRun<T> {
         }
     }
 
-    /** Starts no further call. */
-    void stop() {
+    /** Starts no further call, apart from those that prepare later scrapes. */
+    void stop(BooleanSupplier whilePreparing) {
         synchronized (running) {
             stopped = true;
+            mayPrepare = whilePreparing;
             long elapsed = nanoTime.getAsLong() - startNanos;
             active.forEach(node -> node.giveUpAfter(elapsed));
             blocked.forEach(node -> node.giveUpAfter(elapsed));
@@ -152,9 +156,9 @@ final class SourceRun<T> {
     void release() {
         synchronized (running) {
             roots.forEach(CallNode::release);
-            queue.clear();
+            queue.removeIf(node -> !node.call.preparesLaterScrapes());
             blocked.clear();
-            deferred.clear();
+            deferred.values().forEach(nodes -> nodes.removeIf(node -> !node.call.preparesLaterScrapes()));
             unselected.clear();
         }
     }
@@ -180,9 +184,9 @@ final class SourceRun<T> {
     private @Nullable CallNode<T> start() {
         synchronized (running) {
             workerExpected = false;
-            while (hasWork()) {
+            while (!queue.isEmpty() && !running.isFull() && (!stopped || mayPrepare.getAsBoolean())) {
                 CallNode<T> node = queue.remove();
-                if (!node.isObsolete() && tryStart(node)) {
+                if ((stopped ? node.call.preparesLaterScrapes() : !node.isObsolete()) && tryStart(node)) {
                     return node;
                 }
             }
@@ -244,14 +248,14 @@ final class SourceRun<T> {
                 return;
             }
             running.remove(ended);
-            if (stopped) {
-                return;
-            }
             Deque<CallNode<T>> waiting = deferred.remove(ended.kind);
             if (waiting != null) {
                 queue.addAll(waiting);
             }
-            if (result == null) {
+            if (stopped) {
+                List<? extends HostCall<T>> next = result == null ? List.of() : result.next();
+                enqueue(next.stream().filter(HostCall::preparesLaterScrapes).toList(), null);
+            } else if (result == null) {
                 fallBack(node, false);
             } else {
                 if (!node.next.isEmpty()) {
@@ -273,11 +277,22 @@ final class SourceRun<T> {
         if (node.values != null) {
             values.addAll(node.values);
         } else if (node.next.isEmpty() && node.selected) {
-            // The stack is taken without the lock, which the event loop needs.
-            Supplier<Throwable> cause = causeOf(node);
-            lost.add(() -> new FailedFamily(node.call.name(), cause.get()));
+            boolean started = node.running != null;
+            boolean late = node.failure == null && (started || !waitsForOthers(node));
+            Optional<T> standIn = late ? node.call.ifLate(started) : Optional.empty();
+            if (standIn.isPresent()) {
+                values.add(standIn.get());
+            } else {
+                // The stack is taken without the lock, which the event loop needs.
+                Supplier<Throwable> cause = causeOf(node);
+                lost.add(() -> new FailedFamily(node.call.name(), cause.get()));
+            }
         }
         node.next.forEach(next -> gather(next, values, lost));
+    }
+
+    private boolean waitsForOthers(CallNode<T> node) {
+        return running.isFull() || running.isFull(node.call.kind(), node.call.maxOfKind());
     }
 
     private Supplier<Throwable> causeOf(CallNode<T> node) {
@@ -288,7 +303,7 @@ final class SourceRun<T> {
         if (failure != null) {
             return () -> failure;
         }
-        String reason = running.isFull() || running.isFull(node.call.kind(), node.call.maxOfKind())
+        String reason = waitsForOthers(node)
                 ? "not called, since too many similar calls have not returned; the log has their stacks"
                 : "not called, since the calls before it took the whole timeout of the scrape;"
                         + " serve fewer metrics, or raise scrape_timeout";

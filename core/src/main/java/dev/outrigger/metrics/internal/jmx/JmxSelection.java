@@ -57,6 +57,11 @@ public final class JmxSelection {
         return names;
     }
 
+    boolean reads(ObjectName bean) {
+        return included.stream().anyMatch(pattern -> pattern.apply(bean))
+                && excluded.stream().noneMatch(pattern -> pattern.apply(bean));
+    }
+
     boolean excludesAttributesOf(ObjectName bean) {
         return excludedAttributes.stream().anyMatch(each -> each.beans.apply(bean));
     }

@@ -24,6 +24,11 @@ public interface Samples {
         return false;
     }
 
+    /** Returns where the rule is written that has named the family; empty if no rule has. */
+    default String origin() {
+        return "";
+    }
+
     /** Called after the samples are written, so that the source can warn if its native buckets are lost. */
     default void served(boolean withNativeBuckets) {}
 }

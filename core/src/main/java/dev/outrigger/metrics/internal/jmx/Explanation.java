@@ -1,0 +1,213 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.internal.jmx.RuleBean.Layout;
+import dev.outrigger.metrics.internal.jmx.RuleBean.Reading;
+import dev.outrigger.metrics.internal.jmx.RuleFamily.Member;
+import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.rules.Leaf;
+import dev.outrigger.metrics.internal.rules.Outcome;
+import dev.outrigger.metrics.internal.rules.Rule;
+import dev.outrigger.metrics.internal.rules.RuleSet;
+import dev.outrigger.metrics.internal.rules.Series;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
+
+/** The text that shows what the rules make of some MBeans. Any thread can read an MBean for it; one then asks for the text. */
+final class Explanation {
+
+    /** For the MBeans, and again for the rest. */
+    private static final int MAX_CHARACTERS = 1_000_000;
+
+    private static final int MAX_LINE = 1_000;
+
+    private final ObjectName pattern;
+    private final int found;
+    private final RuleSet rules;
+    private final JmxSelection selection;
+    private final Set<Rule> matched = ConcurrentHashMap.newKeySet();
+
+    /** When there are none, MBeans are still read to find the rules that match, but nothing else of them is kept. */
+    private final AtomicLong charactersLeft = new AtomicLong(MAX_CHARACTERS);
+
+    private final StringBuilder out = new StringBuilder();
+    private int limit = MAX_CHARACTERS;
+
+    /** @param position that in the layout, if the result is a series; otherwise -1 */
+    private record Entry(String text, String result, int position) {}
+
+    private record Place(RuleBean bean, int position) {}
+
+    Explanation(ObjectName pattern, int found, RuleSet rules, JmxSelection selection) {
+        this.pattern = pattern;
+        this.found = found;
+        this.rules = rules;
+        this.selection = selection;
+    }
+
+    RuleSet rules() {
+        return rules;
+    }
+
+    /** Runs code of the host. */
+    Section read(ObjectName name, MBeanServer server) {
+        Section section = new Section(name);
+        if (selection.reads(name) && rules.selection().reads(name)) {
+            Reading reading = new RuleBean(name, rules, selection, matched::add, section).read(server);
+            reading.faults.forEach(fault -> section.add(fault.name(), "cannot be read: " + fault.cause(), -1));
+            section.reading = section.entries.isEmpty() ? null : reading;
+        } else {
+            section.add("All attributes", "are not read, since the MBean is excluded or not included", -1);
+        }
+        return section;
+    }
+
+    /** @param scrapes know the series of other MBeans, which can change the type and the labels of a family */
+    String text(List<Section> sections, List<FailedFamily> failures, Optional<RuleScrapes> scrapes) {
+        line("MBeans that match " + pattern + ": " + found);
+        Map<Place, String> series = series(sections, scrapes.map(RuleScrapes::layouts).orElse(List.of()));
+        for (Section section : sections) {
+            section.write(series);
+        }
+        boolean cut = out.length() >= limit || charactersLeft.get() <= 0;
+        limit = out.length() + MAX_CHARACTERS;
+        if (cut) {
+            paragraph("The text is too long, so the rest of the MBeans is not shown. Use a narrower pattern.");
+        }
+        if (sections.size() < found) {
+            paragraph("MBeans that were not read in time: " + (found - sections.size())
+                    + ". A rule below may match them. Use a narrower pattern.");
+            failures.forEach(failure -> line("  " + failure.name()));
+        }
+        List<Rule> unused =
+                rules.rules().stream().filter(rule -> !matched.contains(rule)).toList();
+        paragraph("Rules that match nothing here: " + unused.size() + " of " + rules.rules().size());
+        for (Rule rule : unused) {
+            boolean elsewhere = scrapes.filter(all -> all.hasMatched(rule)).isPresent();
+            line("  " + rule.origin() + (elsewhere ? " (has matched in a scrape): " : ": ")
+                    + Objects.toString(rule.fields().pattern(), "no pattern"));
+        }
+        return out.toString();
+    }
+
+    private Map<Place, String> series(List<Section> sections, List<Layout> ofScrapes) {
+        Map<ObjectName, Layout> layouts = new LinkedHashMap<>();
+        ofScrapes.forEach(layout -> layouts.put(layout.bean.name(), layout));
+        Map<RuleBean, Reading> readings = new HashMap<>();
+        for (Section section : sections) {
+            if (section.reading != null) {
+                layouts.put(section.name, section.reading.layout);
+                readings.put(section.reading.layout.bean, section.reading);
+            }
+        }
+        Map<Place, String> series = new HashMap<>();
+        for (RuleFamily family : new RuleFamilies(rules.naming().namesOf020()).group(List.copyOf(layouts.values()))) {
+            for (Member member : family.members()) {
+                Reading reading = readings.get(member.bean());
+                if (reading != null) {
+                    String text = describe(family, member, reading.numbers[member.position()]);
+                    series.put(new Place(member.bean(), member.position()), text);
+                }
+            }
+        }
+        return series;
+    }
+
+    private static String describe(RuleFamily family, Member member, double number) {
+        String name = family.sampleName() + (member.labels().size() == 0 ? "" : member.labels());
+        String cause = family.causeOfLoss(member, number);
+        String type = family.metadata().type().name().toLowerCase(Locale.ROOT).replace("unknown", "untyped");
+        return shortened(cause == null ? "gives " + type + " " + name + " " + number : "loses " + name + ": " + cause);
+    }
+
+    private void paragraph(String text) {
+        line("");
+        line(text);
+    }
+
+    /** A value must not begin a line of its own, nor control a terminal. */
+    private void line(String text) {
+        if (out.length() < limit) {
+            for (char c : shortened(text).toCharArray()) {
+                if (Character.isISOControl(c)) {
+                    out.append(c == '\n' ? "\\n" : String.format(Locale.ROOT, "\\u%04x", (int) c));
+                } else {
+                    out.append(c);
+                }
+            }
+            out.append('\n');
+        }
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= MAX_LINE ? text : text.substring(0, MAX_LINE) + "…";
+    }
+
+    /** What is shown of one MBean. */
+    final class Section implements RuleBean.Observer {
+
+        private final ObjectName name;
+        private final List<Entry> entries = new ArrayList<>();
+        private @Nullable Reading reading;
+        private int seriesCount;
+
+        private Section(ObjectName name) {
+            this.name = name;
+        }
+
+        @Override
+        public void value(Leaf leaf, Object value, Outcome outcome) {
+            int position = outcome instanceof Series ? seriesCount++ : -1;
+            Rule rule = outcome.rule();
+            if (rule == null) {
+                add(leaf.text(false) + ": " + value, "no rule matches", position);
+            } else if (outcome instanceof Outcome.Dropped dropped) {
+                add(rule.text(leaf, value), rule.origin() + " drops it: " + dropped.reason(), position);
+            } else if (outcome instanceof Outcome.Lost lost) {
+                add(rule.text(leaf, value), rule.origin() + " loses it: " + lost.cause(), position);
+            } else {
+                add(rule.text(leaf, value), rule.origin() + " ", position);
+            }
+        }
+
+        @Override
+        public void other(Leaf leaf, @Nullable Object value) {
+            String what = value == null ? "null" : "the class " + value.getClass().getTypeName();
+            add(leaf.text(false), "rules do not see " + what, -1);
+        }
+
+        @Override
+        public void unread(String attribute, boolean throwing) {
+            add(attribute, throwing ? "has no value, since its getter fails" : "is excluded or not included", -1);
+        }
+
+        private void add(String text, String result, int position) {
+            Entry entry = new Entry(shortened(text), shortened(result), position);
+            if (charactersLeft.addAndGet(-entry.text.length() - entry.result.length()) > 0) {
+                entries.add(entry);
+            }
+        }
+
+        private void write(Map<Place, String> series) {
+            if (!entries.isEmpty()) {
+                paragraph(name.toString());
+            }
+            for (Entry entry : entries) {
+                line("  " + entry.text);
+                String result = reading == null ? null : series.get(new Place(reading.layout.bean, entry.position));
+                line("    " + entry.result + Objects.toString(result, ""));
+            }
+        }
+    }
+}

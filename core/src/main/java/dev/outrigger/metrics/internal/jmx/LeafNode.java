@@ -1,0 +1,106 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.internal.rules.Leaf;
+import dev.outrigger.metrics.internal.rules.Leaf.Key;
+import dev.outrigger.metrics.internal.rules.Outcome;
+import dev.outrigger.metrics.internal.rules.Plan;
+import dev.outrigger.metrics.internal.rules.RuleSet;
+import dev.outrigger.metrics.internal.rules.Series;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.management.openmbean.CompositeType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An attribute, item or column, with its plan or with the nodes inside it. A node holds only what its latest value had,
+ * so the plans of a row go with the row. For one thread at a time.
+ */
+final class LeafNode {
+
+    final Leaf leaf;
+
+    /** The rows of the latest value by their index, if it was a table. */
+    Map<List<Key>, LeafNode> rows = Map.of();
+
+    private @Nullable Plan plan;
+    private @Nullable CompositeType type;
+    private List<String> index = List.of();
+    private List<Item> items = List.of();
+    private @Nullable Labelled labelled;
+
+    /** An item of composite data, or a column of a row that is not part of its index. */
+    record Item(String name, LeafNode node) {}
+
+    private record Labelled(Series series, Map<String, String> labels, Outcome outcome) {}
+
+    LeafNode(Leaf leaf) {
+        this.leaf = leaf;
+    }
+
+    Plan plan(RuleSet rules) {
+        if (plan == null) {
+            plan = rules.plan(leaf);
+        }
+        return plan;
+    }
+
+    /** Adds the labels of a customizer. Returns the same instance while the series and the labels are the same instances. */
+    @SuppressWarnings("ReferenceEquality")
+    Outcome withLabels(Series series, Map<String, String> labels, RuleSet rules) {
+        if (labelled == null || labelled.series != series || labelled.labels != labels) {
+            labelled = new Labelled(series, labels, rules.withLabels(series, labels));
+        }
+        return labelled.outcome;
+    }
+
+    /**
+     * Returns the nodes for the items of a type.
+     *
+     * @param indexNames the index, if this node is a row; otherwise empty
+     */
+    List<Item> items(CompositeType now, List<String> indexNames) {
+        boolean same = type != null
+                && type.equals(now)
+                && type.getDescription().equals(now.getDescription())
+                && index.equals(indexNames);
+        if (!same) {
+            List<String> inside = new ArrayList<>(leaf.path());
+            inside.add(leaf.attribute());
+            List<String> path = List.copyOf(inside);
+            items = now.keySet().stream()
+                    .filter(name -> !indexNames.contains(name))
+                    .map(name -> item(name, !indexNames.isEmpty(), path, now.getDescription()))
+                    .toList();
+            type = now;
+            index = indexNames;
+        }
+        return items;
+    }
+
+    /** Returns a new node for a row of this table. */
+    LeafNode row(List<Key> keys) {
+        return new LeafNode(new Leaf(leaf.domain(), keys, leaf.path(), leaf.attribute(), leaf.description()));
+    }
+
+    void forgetItems() {
+        if (type != null) {
+            type = null;
+            items = List.of();
+        }
+    }
+
+    void forgetRows() {
+        if (!rows.isEmpty()) {
+            rows = Map.of();
+        }
+    }
+
+    /** The column {@code value} keeps the name of its table, so that the map of an MXBean has no such word in its names. */
+    private Item item(String name, boolean column, List<String> path, String description) {
+        Leaf inner = column && name.equalsIgnoreCase("value")
+                ? new Leaf(leaf.domain(), leaf.keys(), leaf.path(), leaf.attribute(), description)
+                : new Leaf(leaf.domain(), leaf.keys(), path, name, description);
+        return new Item(name, new LeafNode(inner));
+    }
+}

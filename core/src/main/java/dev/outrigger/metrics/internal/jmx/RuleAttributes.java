@@ -1,0 +1,245 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.internal.jmx.JmxBean.Kind;
+import dev.outrigger.metrics.internal.rules.Leaf;
+import dev.outrigger.metrics.internal.rules.Leaf.Key;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import javax.management.Attribute;
+import javax.management.InstanceNotFoundException;
+import javax.management.JMException;
+import javax.management.JMX;
+import javax.management.MBeanAttributeInfo;
+import javax.management.MBeanInfo;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
+
+/** Knows which attributes of one MBean the rules need, and asks for them. For one thread at a time, unless a method says otherwise. */
+final class RuleAttributes {
+
+    private static final Set<String> LONG_TEXTS_OF_RUNTIME =
+            Set.of("SystemProperties", "ClassPath", "BootClassPath", "LibraryPath");
+
+    private final ObjectName bean;
+    private final List<Key> keys;
+    private final Predicate<String> listed;
+    private final Predicate<Slot> uselessByType;
+    private final AtomicInteger scrapesLeft = new AtomicInteger();
+    private volatile Kind kind;
+
+    private Map<String, Slot> slots = Map.of();
+    private Slot[] asked = {};
+    private String[] askedNames = {};
+    private boolean stale;
+    private int missing;
+    private int scrapesUntilRetry;
+
+    /** Whether and why an attribute is read. */
+    enum Use {
+        READ,
+        /** Its latest value was of no use, but another class might be. Kafka declares even texts as {@code double}. */
+        PAUSED,
+        NEVER
+    }
+
+    /** One readable attribute. */
+    static final class Slot {
+
+        final LeafNode node;
+
+        /** The type, if the MBean is a Java interface, so that it cannot be wrong. */
+        final @Nullable String certainType;
+
+        private Use use = Use.READ;
+
+        private Slot(Leaf leaf, @Nullable String certainType) {
+            this.node = new LeafNode(leaf);
+            this.certainType = certainType;
+        }
+
+        String name() {
+            return node.leaf.attribute();
+        }
+    }
+
+    record Value(Slot slot, @Nullable Object value) {}
+
+    /**
+     * @param listed whether the lists of the source and the rules allow an attribute
+     * @param uselessByType is asked once for each attribute, before it is read
+     */
+    RuleAttributes(ObjectName bean, Predicate<String> listed, Predicate<Slot> uselessByType) {
+        this.bean = bean;
+        this.keys = keysOf(bean);
+        this.listed = listed;
+        this.uselessByType = uselessByType;
+        this.kind = new Kind(bean.getDomain(), bean.getKeyProperty("type"), null);
+    }
+
+    /** See {@link JmxBean#kind()}. For any thread. */
+    Object kind() {
+        return kind;
+    }
+
+    /** Counts a scrape, and returns whether it is time to look for new attributes. For any thread. */
+    boolean isRefreshDue() {
+        return scrapesLeft.getAndDecrement() <= 0;
+    }
+
+    Leaf leaf(String attribute, @Nullable String description) {
+        return new Leaf(kind.domain(), keys, List.of(), attribute, description);
+    }
+
+    /** Returns whether a getter has thrown in the latest read. */
+    boolean isIncomplete() {
+        return missing > 0;
+    }
+
+    /** Changes how an attribute is used from the next read on, if the MBean has it. */
+    void use(String attribute, Use use) {
+        Slot slot = slots.get(attribute);
+        if (slot != null && slot.use == Use.READ) {
+            slot.use = use;
+            stale = true;
+        }
+    }
+
+    /** Returns the values in the order of the MBean. An attribute whose getter throws is left out in silence. */
+    List<Value> read(MBeanServer server) throws JMException {
+        boolean refreshed = isRefreshDue();
+        if (refreshed) {
+            refresh(server);
+        }
+        if (scrapesUntilRetry-- <= 0) {
+            scrapesUntilRetry = JmxBean.SCRAPES_UNTIL_REFRESH_OF_FIXED - 1;
+            slots.values().stream().filter(slot -> slot.use == Use.PAUSED).forEach(this::resume);
+        }
+        List<Value> values = ask(server);
+        if (asked.length - values.size() > missing && !refreshed) { // It may have other attributes by now.
+            refresh(server);
+            values = stale ? ask(server) : values;
+        }
+        missing = asked.length - values.size();
+        return values;
+    }
+
+    /** Reports each readable attribute that has none of these values. */
+    void reportUnread(List<Value> values, RuleBean.Observer observer) {
+        Set<Slot> read = values.stream().map(Value::slot).collect(Collectors.toSet());
+        slots.values().stream()
+                .filter(slot -> !read.contains(slot))
+                .forEach(slot -> observer.unread(slot.name(), slot.use == Use.READ));
+    }
+
+    private void resume(Slot slot) {
+        slot.use = Use.READ;
+        stale = true;
+    }
+
+    private void refresh(MBeanServer server) throws JMException {
+        MBeanInfo info = server.getMBeanInfo(bean);
+        kind = new Kind(kind.domain(), kind.type(), info.getClassName());
+        boolean fixed = "true".equals(info.getDescriptor().getFieldValue(JMX.IMMUTABLE_INFO_FIELD));
+        boolean typed = info.getDescriptor().getFieldValue(JMX.INTERFACE_CLASS_NAME_FIELD) != null;
+        Map<String, Slot> now = new LinkedHashMap<>();
+        for (MBeanAttributeInfo attribute : info.getAttributes()) {
+            if (attribute != null && attribute.isReadable() && attribute.getName() != null) {
+                now.put(attribute.getName(), slot(attribute, typed ? attribute.getType() : null));
+            }
+        }
+        stale |= !now.equals(slots);
+        slots = now;
+        scrapesLeft.set((fixed ? JmxBean.SCRAPES_UNTIL_REFRESH_OF_FIXED : JmxBean.SCRAPES_UNTIL_REFRESH) - 1);
+    }
+
+    private Slot slot(MBeanAttributeInfo attribute, @Nullable String certainType) {
+        Slot known = slots.get(attribute.getName());
+        if (known != null
+                && Objects.equals(known.node.leaf.description(), attribute.getDescription())
+                && Objects.equals(known.certainType, certainType)) {
+            return known;
+        }
+        Slot slot = new Slot(leaf(attribute.getName(), attribute.getDescription()), certainType);
+        if (isSkippedByExporter(slot.name()) || !listed.test(slot.name()) || uselessByType.test(slot)) {
+            slot.use = Use.NEVER;
+        }
+        return slot;
+    }
+
+    /** To read the flight recorder starts it. */
+    private boolean isSkippedByExporter(String attribute) {
+        String name = bean.getCanonicalName();
+        return name.equals("jdk.management.jfr:type=FlightRecorder")
+                || (name.equals("java.lang:type=Runtime") && LONG_TEXTS_OF_RUNTIME.contains(attribute));
+    }
+
+    private List<Value> ask(MBeanServer server) throws InstanceNotFoundException {
+        if (stale) {
+            asked = slots.values().stream().filter(slot -> slot.use == Use.READ).toArray(Slot[]::new);
+            askedNames = Arrays.stream(asked).map(Slot::name).toArray(String[]::new);
+            stale = false;
+        }
+        if (asked.length == 0) {
+            return List.of();
+        }
+        try {
+            return values(server.getAttributes(bean, askedNames.clone()));
+        } catch (InstanceNotFoundException e) {
+            scrapesLeft.set(0);
+            throw e;
+        } catch (JMException | RuntimeException e) {
+            return askOneByOne(server);
+        }
+    }
+
+    /** Some MBeans return null, other objects, or attributes that they were not asked for. */
+    private List<Value> values(@Nullable List<?> answer) {
+        List<Value> values = new ArrayList<>(asked.length);
+        for (Object each : answer == null ? List.of() : answer) {
+            if (each instanceof Attribute attribute) {
+                int next = values.size();
+                boolean expected = next < asked.length && askedNames[next].equals(attribute.getName());
+                Slot slot = expected ? asked[next] : slots.get(attribute.getName());
+                if (slot != null && slot.use == Use.READ) {
+                    values.add(new Value(slot, attribute.getValue()));
+                }
+            }
+        }
+        return values;
+    }
+
+    private List<Value> askOneByOne(MBeanServer server) {
+        List<Value> values = new ArrayList<>(asked.length);
+        for (Slot slot : asked) {
+            try {
+                values.add(new Value(slot, server.getAttribute(bean, slot.name())));
+            } catch (JMException | RuntimeException e) {
+                // No error, as in jmx_exporter: many products have getters that always throw.
+            }
+        }
+        return values;
+    }
+
+    /** Returns the keys in the order of registration, which only the text of a name has. */
+    private static List<Key> keysOf(ObjectName bean) {
+        List<Key> keys = new ArrayList<>();
+        String text = bean.getKeyPropertyListString();
+        int start = 0;
+        while (start < text.length()) {
+            String name = text.substring(start, text.indexOf('=', start));
+            String value = bean.getKeyProperty(name);
+            keys.add(new Key(name, value));
+            start += name.length() + value.length() + 2;
+        }
+        return List.copyOf(keys);
+    }
+}

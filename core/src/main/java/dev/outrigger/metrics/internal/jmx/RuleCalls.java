@@ -1,0 +1,82 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.internal.collect.HostCall;
+import dev.outrigger.metrics.internal.collect.SourceCalls;
+import dev.outrigger.metrics.internal.jmx.RuleScrapes.Part;
+import dev.outrigger.metrics.internal.jmx.RuleScrapes.Start;
+import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.rules.RuleSet;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
+
+/** The calls for MBeans whose series are named by rules: one gets the rules and finds the MBeans, then there is one for each. */
+public final class RuleCalls extends SourceCalls<Part> {
+
+    private final Supplier<MBeanServer> server;
+    private final JmxSelection selection;
+    private final Supplier<RuleSet> rules;
+    private final RuleExplanations explanations;
+
+    /** Written by the first call, of which only one runs at a time. */
+    private volatile @Nullable RuleScrapes current;
+
+    /** For a scrape whose first call has no value. */
+    private volatile long latestStartNanos;
+
+    public RuleCalls(Supplier<MBeanServer> server, JmxSelection selection, Supplier<RuleSet> rules) {
+        this.server = server;
+        this.selection = selection;
+        this.rules = rules;
+        this.explanations = new RuleExplanations(server, selection, rules, this::scrapesWith);
+    }
+
+    /** Returns this object, as a type that a source without rules loads anyway. */
+    public SourceCalls<?> asSourceCalls() {
+        return this;
+    }
+
+    /** Returns the text that shows what the rules make of some MBeans. */
+    public String explain(ObjectName pattern, Duration timeout) throws InterruptedException {
+        return explanations.explain(pattern, timeout);
+    }
+
+    /** A rule can give any name, and must not displace a metric such as those of the JVM. */
+    @Override
+    public boolean yieldsNames() {
+        return true;
+    }
+
+    @Override
+    protected List<HostCall<Part>> first() {
+        long startNanos = System.nanoTime();
+        latestStartNanos = startNanos;
+        return List.of(HostCall.of("", "", () -> {
+            RuleSet now = rules.get();
+            return scrapesWith(now).orElseGet(() -> replaceScrapes(now)).begin(server.get(), startNanos);
+        }));
+    }
+
+    @Override
+    protected List<Collected> families(List<Part> values) {
+        if (!values.isEmpty() && values.get(0) instanceof Start start) {
+            return start.scrapes().end(start, values);
+        }
+        return List.copyOf(ScrapeStatus.of(0, System.nanoTime() - latestStartNanos, true));
+    }
+
+    private Optional<RuleScrapes> scrapesWith(RuleSet set) {
+        return Optional.ofNullable(current).filter(scrapes -> scrapes.isFor(set));
+    }
+
+    private RuleScrapes replaceScrapes(RuleSet set) {
+        Optional.ofNullable(current).ifPresent(RuleScrapes::replace);
+        RuleScrapes scrapes = new RuleScrapes(set, selection);
+        current = scrapes;
+        return scrapes;
+    }
+}

@@ -1,0 +1,198 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.MetricType;
+import dev.outrigger.metrics.SampleSuffix;
+import dev.outrigger.metrics.internal.jmx.RuleBean.Loss;
+import dev.outrigger.metrics.internal.jmx.RuleBean.Reading;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FixedLabels;
+import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.SampleReader;
+import dev.outrigger.metrics.internal.model.Samples;
+import dev.outrigger.metrics.internal.model.SuffixSet;
+import dev.outrigger.metrics.internal.rules.Outcome.Lost;
+import dev.outrigger.metrics.internal.rules.Series;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The series that rules have given one name, with the type, help and labels that jmx_exporter gives such a group. Immutable. */
+final class RuleFamily {
+
+    private static final String OBJECT_NAME = "_objectname";
+
+    private static final String NEGATIVE = "A counter is negative. Give the rule the type GAUGE.";
+    private static final String REPEATED =
+            "Two values have the same series. Only the first is served. Give the rule labels that tell them apart.";
+    private static final String RESERVED = "The name is that of a metric about the scrape. Give the rule another name.";
+
+    private final Metadata metadata;
+    private final String origin;
+    private final boolean namesOf020;
+    private final boolean reserved;
+
+    /** Sorted by their labels. */
+    private final List<Member> members;
+
+    /**
+     * A series of the family.
+     *
+     * @param position that in the layout of its MBean
+     * @param labels those that are served
+     * @param repeated whether an earlier member has the same labels
+     */
+    record Member(RuleBean bean, int position, Series series, FixedLabels labels, boolean repeated) {
+
+        static Member of(RuleBean.Layout layout, int position) {
+            Series series = layout.series.get(position);
+            return new Member(layout.bean, position, series, series.labels(), false);
+        }
+    }
+
+    /** @param found at least one; the first gives the help */
+    RuleFamily(List<Member> found, boolean namesOf020) {
+        Series first = found.get(0).series;
+        MetricType type = namesOf020 ? typeIn020(first) : commonType(found);
+        this.metadata = Metadata.of(first.name(), type, first.help(), "");
+        this.origin = first.rule().origin();
+        this.namesOf020 = namesOf020;
+        this.reserved = ScrapeStatus.has(first.name());
+        boolean needsObjectName =
+                !namesOf020 && found.stream().map(Member::labels).distinct().count() < found.size();
+        Set<FixedLabels> taken = new HashSet<>();
+        List<Member> all = new ArrayList<>(found.size());
+        for (Member each : found) {
+            FixedLabels labels = needsObjectName ? withObjectName(each.series) : each.labels;
+            all.add(new Member(each.bean, each.position, each.series, labels, !taken.add(labels)));
+        }
+        all.sort(Comparator.comparing(member -> member.labels.text(), Arrays::compare));
+        this.members = all;
+    }
+
+    Metadata metadata() {
+        return metadata;
+    }
+
+    List<Member> members() {
+        return members;
+    }
+
+    /** Returns the name of the samples. */
+    String sampleName() {
+        return metadata.nameOf(Metadata.suffixOf(metadata.type()));
+    }
+
+    /** Returns why a sample is not served, or null if it is. */
+    @Nullable
+    String causeOfLoss(Member member, double number) {
+        if (reserved) {
+            return RESERVED;
+        } else if (member.repeated) {
+            return REPEATED;
+        }
+        // Version 0.20 serves such a sample, and so do the text format and, as unknown, OpenMetrics.
+        return number < 0 && metadata.type() == MetricType.COUNTER && !namesOf020 ? NEGATIVE : null;
+    }
+
+    /** Returns the samples of the MBeans that were read, if there are any. */
+    Optional<Family> fill(Map<RuleBean, Reading> readings, Consumer<Loss> losses) {
+        Numbers numbers = new Numbers(members.size());
+        for (Member member : members) {
+            Reading reading = readings.get(member.bean);
+            // In version 0.20, rules rely on the first duplicate being kept. That is no error.
+            if (reading != null && !(member.repeated && namesOf020)) {
+                double number = reading.numbers[member.position];
+                String cause = causeOfLoss(member, number);
+                if (cause == null) {
+                    numbers.add(member.labels, number);
+                } else {
+                    losses.accept(new Loss(new Lost(member.series.rule(), cause), member.series.leaf()));
+                }
+            }
+        }
+        // As in a registry, the counter x_total and the gauge x_created can both exist.
+        return numbers.size == 0 ? Optional.empty() : Optional.of(new Family(metadata, numbers, true));
+    }
+
+    private static MetricType commonType(List<Member> found) {
+        MetricType type = found.get(0).series.type();
+        return found.stream().allMatch(member -> member.series.type() == type) ? type : MetricType.UNKNOWN;
+    }
+
+    /** Version 0.20 declares the counter {@code x_total} and then serves {@code x}, which has no type for a scraper. */
+    private static MetricType typeIn020(Series first) {
+        boolean renamed = first.type() == MetricType.COUNTER
+                && Metadata.baseOf(first.name(), MetricType.COUNTER).equals(first.name());
+        return renamed ? MetricType.UNKNOWN : first.type();
+    }
+
+    private static FixedLabels withObjectName(Series series) {
+        SortedMap<String, String> labels = new TreeMap<>(Map.of(OBJECT_NAME, series.objectName()));
+        for (int i = 0; i < series.labels().size(); i++) {
+            labels.put(series.labels().name(i), series.labels().value(i));
+        }
+        return FixedLabels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
+    }
+
+    /** The samples of one scrape. They are not typed, so that OpenMetrics serves a counter that is NaN as unknown. */
+    private final class Numbers implements Samples {
+
+        private final SampleSuffix suffix = Metadata.suffixOf(metadata.type());
+        private final FixedLabels[] labels;
+        private final double[] values;
+        private int size;
+        private boolean onlyCounts = true;
+
+        Numbers(int capacity) {
+            this.labels = new FixedLabels[capacity];
+            this.values = new double[capacity];
+        }
+
+        void add(FixedLabels series, double value) {
+            onlyCounts &= value >= 0;
+            labels[size] = series;
+            values[size++] = value;
+        }
+
+        @Override
+        public SampleReader read(int suffixes, Consumer<Throwable> losses) {
+            return new SampleReader(suffixes, losses) {
+                private int next;
+
+                @Override
+                protected boolean readStep() {
+                    boolean more = next < Numbers.this.size;
+                    if (more) {
+                        add(suffix, labels[next], values[next]);
+                        next++;
+                    }
+                    return more;
+                }
+            };
+        }
+
+        @Override
+        public int suffixes() {
+            return SuffixSet.of(suffix);
+        }
+
+        @Override
+        public boolean isValidOpenMetrics() {
+            return onlyCounts;
+        }
+
+        @Override
+        public String origin() {
+            return origin;
+        }
+    }
+}

@@ -1,0 +1,249 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.internal.collect.HostCall;
+import dev.outrigger.metrics.internal.jmx.RuleBean.Layout;
+import dev.outrigger.metrics.internal.jmx.RuleBean.Reading;
+import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.metrics.internal.model.SampleLoss;
+import dev.outrigger.metrics.internal.rules.Rule;
+import dev.outrigger.metrics.internal.rules.RuleSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the scrapes with one set of rules remember: the MBeans with their plans, and the families.
+ *
+ * <p>One series can change the type and the labels of its whole family. So MBeans that were found together are served
+ * only when all of them are planned. Those that were served before do not wait, and none waits for one that hangs.
+ */
+final class RuleScrapes {
+
+    private static final String UNPLANNED = "The scrape ended before the rules were applied to all new MBeans, so their"
+            + " series are missing. The work goes on, and a later scrape has them.";
+    private static final String UNREAD =
+            "The scrape ended before all MBeans were read. Serve fewer metrics, or raise scrape_timeout.";
+
+    private final RuleSet rules;
+    private final JmxSelection selection;
+    private final NameQuery query = new NameQuery(this::names);
+
+    /** By the index of a rule: 1 if it has matched a leaf. */
+    private final AtomicIntegerArray matched;
+
+    /** Guarded by itself. */
+    private final RuleFamilies families;
+
+    /** Never changed, only replaced. Only {@link #begin} writes this and the next two fields. */
+    private volatile Map<ObjectName, BeanCall> known = Map.of();
+
+    private List<BeanCall> oldestFirst = List.of();
+    private long changes;
+
+    private volatile boolean replaced;
+    private volatile @Nullable PossibleNames latestNames;
+
+    /** The value of a call. */
+    sealed interface Part {}
+
+    /** The value of the first call of a scrape. */
+    record Start(RuleScrapes scrapes, Map<ObjectName, BeanCall> beans, long nanos) implements Part {}
+
+    private record Read(Reading reading) implements Part {}
+
+    private record Late(BeanCall call, boolean unplanned) implements Part {}
+
+    RuleScrapes(RuleSet rules, JmxSelection selection) {
+        this.rules = rules;
+        this.selection = selection;
+        this.matched = new AtomicIntegerArray(rules.rules().size());
+        this.families = new RuleFamilies(rules.naming().namesOf020());
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    boolean isFor(RuleSet other) {
+        return rules == other;
+    }
+
+    /** Ends the planning that goes on after a scrape. */
+    void replace() {
+        replaced = true;
+    }
+
+    boolean hasMatched(Rule rule) {
+        return matched.get(rule.index()) == 1;
+    }
+
+    /** Returns the latest series of each MBean that was read. */
+    List<Layout> layouts() {
+        return known.values().stream()
+                .map(call -> call.bean.layout())
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Finds the MBeans of a scrape, and forgets those that are gone. For one thread at a time. */
+    HostCall.Result<Part> begin(MBeanServer server, long nanos) {
+        query.changed(server, known.keySet()).ifPresent(names -> {
+            changes++;
+            Map<ObjectName, BeanCall> before = known;
+            Map<ObjectName, BeanCall> present = new LinkedHashMap<>();
+            for (ObjectName name : names) {
+                BeanCall call = before.get(name);
+                present.put(name, call == null ? new BeanCall(name, server, changes) : call);
+            }
+            // To plan new MBeans must not take the time of the others.
+            oldestFirst = present.values().stream()
+                    .sorted(Comparator.comparingLong(call -> call.arrival))
+                    .toList();
+            known = present;
+        });
+        return new HostCall.Result<>(List.of(new Start(this, known, nanos)), oldestFirst);
+    }
+
+    /** Returns the families of a scrape. Runs no code of the host. For any thread. */
+    List<Collected> end(Start start, List<Part> parts) {
+        Map<RuleBean, Reading> readings = new IdentityHashMap<>(parts.size());
+        long firstUnplanned = Long.MAX_VALUE;
+        boolean complete = true;
+        for (Part part : parts) {
+            if (part instanceof Read read) {
+                readings.put(read.reading.layout.bean, read.reading);
+            } else if (part instanceof Late late) {
+                complete = false;
+                firstUnplanned = late.unplanned ? Math.min(firstUnplanned, late.call.arrival) : firstUnplanned;
+            }
+        }
+        List<Layout> layouts = new ArrayList<>(start.beans.size());
+        int planned = 0;
+        for (BeanCall call : start.beans.values()) {
+            Reading reading = readings.get(call.bean);
+            Layout layout = reading == null ? call.bean.layout() : reading.layout;
+            planned += layout == null ? 0 : 1;
+            if (layout != null && call.admit(firstUnplanned) && !layout.series.isEmpty()) {
+                layouts.add(layout);
+            }
+        }
+        List<Collected> collected;
+        synchronized (families) {
+            collected = families.fill(layouts, readings);
+        }
+        if (!complete) {
+            boolean planning = firstUnplanned != Long.MAX_VALUE;
+            collected.add(new FailedFamily(
+                    planning ? "new MBeans" : "remaining MBeans", new SampleLoss(planning ? UNPLANNED : UNREAD)));
+        }
+        collected.addAll(ScrapeStatus.of(planned, System.nanoTime() - start.nanos, !complete));
+        return collected;
+    }
+
+    /**
+     * Returns the MBeans in the order of a hash set that has had all included ones. jmx_exporter mostly serves them in that
+     * order, which decides the help of a family, and the duplicate that version 0.20 keeps.
+     */
+    private Set<ObjectName> names(MBeanServer server) {
+        Set<ObjectName> names = new HashSet<>();
+        if (!rules.rules().isEmpty()) {
+            List<ObjectName> included = rules.selection().included();
+            selection.beans(server).stream()
+                    .filter(name -> included.isEmpty() || included.stream().anyMatch(each -> each.apply(name)))
+                    .forEach(names::add);
+            names.removeIf(name -> !rules.selection().reads(name));
+        }
+        return names;
+    }
+
+    private PossibleNames possibleNames(NameFilter filter) {
+        PossibleNames names = latestNames;
+        if (names == null || !names.isFor(filter)) {
+            names = new PossibleNames(rules, filter);
+            latestNames = names;
+        }
+        return names;
+    }
+
+    private void noteMatch(Rule rule) {
+        if (!hasMatched(rule)) {
+            matched.set(rule.index(), 1);
+        }
+    }
+
+    /** The call for one MBean, in all scrapes. */
+    final class BeanCall implements HostCall<Part> {
+
+        private final RuleBean bean;
+        private final MBeanServer server;
+
+        /** Equal for MBeans that were found together, and greater for later ones. */
+        private final long arrival;
+
+        private volatile boolean served;
+
+        private BeanCall(ObjectName name, MBeanServer server, long arrival) {
+            this.bean = new RuleBean(name, rules, selection, RuleScrapes.this::noteMatch, null);
+            this.server = server;
+            this.arrival = arrival;
+        }
+
+        @Override
+        public String name() {
+            return bean.name().toString();
+        }
+
+        @Override
+        public Object key() {
+            return bean.name();
+        }
+
+        @Override
+        public Object kind() {
+            return bean.kind();
+        }
+
+        @Override
+        public boolean isSelectedBy(NameFilter filter) {
+            // A new MBean is planned in any scrape, so that those that were found with it can be served.
+            return filter.names().isEmpty()
+                    || bean.layout() == null
+                    || (possibleNames(filter).includeRequested(bean.name().getDomain()) && bean.mayGive(filter.names()));
+        }
+
+        @Override
+        public boolean preparesLaterScrapes() {
+            return bean.layout() == null && !replaced;
+        }
+
+        @Override
+        public Optional<Part> ifLate(boolean started) {
+            return started && !bean.isPlanning()
+                    ? Optional.empty()
+                    : Optional.of(new Late(this, started || bean.layout() == null));
+        }
+
+        @Override
+        public Result<Part> run() {
+            return Result.of(List.of(new Read(bean.read(server))));
+        }
+
+        /** Returns whether its series are served. They are from the first scrape on that has no unplanned MBean as old. */
+        private boolean admit(long firstUnplanned) {
+            if (!served && arrival < firstUnplanned) {
+                served = true;
+            }
+            return served;
+        }
+    }
+}

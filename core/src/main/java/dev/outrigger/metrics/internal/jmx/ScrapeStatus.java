@@ -1,0 +1,42 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.MetricType;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FixedLabels;
+import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.RecordedSamples;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The metrics with which jmx_exporter describes a scrape. */
+final class ScrapeStatus {
+
+    private static final double NANOS = 1e9;
+
+    private static final Metadata CACHED =
+            gauge("jmx_scrape_cached_beans", "MBeans for which the results of the rules are remembered.");
+    private static final Metadata DURATION =
+            gauge("jmx_scrape_duration_seconds", "Time in which this scrape has read the MBeans.");
+    private static final Metadata ERROR =
+            gauge("jmx_scrape_error", "1 if this scrape could not list the MBeans or ran out of time, otherwise 0.");
+
+    private ScrapeStatus() {}
+
+    static boolean has(String name) {
+        return Stream.of(CACHED, DURATION, ERROR).anyMatch(each -> each.name().equals(name));
+    }
+
+    static List<Family> of(int plannedBeans, long nanos, boolean failed) {
+        return List.of(family(CACHED, plannedBeans), family(DURATION, nanos / NANOS), family(ERROR, failed ? 1 : 0));
+    }
+
+    private static Metadata gauge(String name, String help) {
+        return Metadata.of(name, MetricType.GAUGE, help, "");
+    }
+
+    private static Family family(Metadata metadata, double value) {
+        RecordedSamples samples = new RecordedSamples(MetricType.GAUGE, 1);
+        samples.add(FixedLabels.NONE, value);
+        return new Family(metadata, samples, false);
+    }
+}
