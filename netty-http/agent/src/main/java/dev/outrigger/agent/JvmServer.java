@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class JvmServer extends ReadOnlyServer {
 
-    /** Created at the first read, so not on the thread that starts the host. */
-    static final JvmServer INSTANCE = new JvmServer();
-
     /** To ask for these starts the log manager and loads the flight recorder. Neither has a number. */
     private static final Set<String> LEFT_OUT =
             Set.of("java.lang.management.PlatformLoggingMXBean", "jdk.management.jfr.FlightRecorderMXBean");
+
+    /** Created at the first read, so not on the thread that starts the host. */
+    static final JvmServer INSTANCE = new JvmServer();
 
     private final Map<ObjectName, DynamicMBean> mbeans = new HashMap<>();
 
