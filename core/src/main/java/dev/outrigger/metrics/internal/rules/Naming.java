@@ -38,16 +38,24 @@ public record Naming(boolean lowercaseNames, boolean lowercaseLabelNames, boolea
         return inferCounters && metric.endsWith("_total") ? MetricType.COUNTER : ofRule;
     }
 
-    /** Returns the name by which samples are grouped. */
+    /** Returns the name by which samples are grouped. A name that is only an ending loses its underscore instead. */
     String family(String metric) {
-        if (!namesOf020) {
-            for (String ending : RESERVED_ENDINGS) {
-                if (metric.endsWith(ending)) {
-                    return family(metric.substring(0, metric.length() - ending.length()));
-                }
+        int end = metric.length();
+        int start = namesOf020 ? -1 : startOfEnding(metric, end);
+        while (start > 0) {
+            end = start;
+            start = startOfEnding(metric, end);
+        }
+        return metric.substring(start == 0 ? 1 : 0, end);
+    }
+
+    private static int startOfEnding(String metric, int end) {
+        for (String ending : RESERVED_ENDINGS) {
+            if (metric.startsWith(ending, end - ending.length())) {
+                return end - ending.length();
             }
         }
-        return metric;
+        return -1;
     }
 
     private static String safe(String text) {
@@ -59,7 +67,7 @@ public record Naming(boolean lowercaseNames, boolean lowercaseLabelNames, boolea
             char c = text.charAt(i);
             if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == ':') {
                 safe.append(c);
-            } else if (safe.isEmpty() || safe.charAt(safe.length() - 1) != '_') {
+            } else if (i == 0 || safe.charAt(safe.length() - 1) != '_') {
                 safe.append('_');
             }
         }

@@ -1,19 +1,25 @@
 package dev.outrigger.metrics.internal.rules;
 
-import dev.outrigger.metrics.internal.model.FixedLabels;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers what the rules make of one leaf. For one thread at a time. */
 public final class Plan {
 
+    /** How many new values share the loss of a match that was too costly, so that not every scrape pays for it. */
+    private static final int PAUSE = 15;
+
     private final RuleSet rules;
     private final Leaf leaf;
-    private @Nullable Outcome last;
+
+    private @Nullable Decision forNumbers;
+
+    /** The value that has given {@link #last} and {@link #number}, if it is immutable and had to be matched. */
+    private @Nullable Object lastValue;
+
+    private Outcome last = Match.Result.NO_MATCH.outcome();
     private double number;
+    private int pause;
 
     Plan(RuleSet rules, Leaf leaf) {
         this.rules = rules;
@@ -29,19 +35,24 @@ public final class Plan {
      * leaf, so that an attribute of such a type need not be read.
      */
     public boolean wantsNumbers() {
-        return true;
+        return !(forNumbers() instanceof Decision.Fixed fixed && fixed.outcome() instanceof Outcome.Dropped);
     }
 
     /**
-     * Returns what the rules make of a value. Allocates nothing for a number whose series is fixed, or for the string or
-     * boolean of the previous call. Throws only what a {@code Number} of the host's own class throws.
+     * Returns what the rules make of a value. Allocates nothing for a boxed number whose series is fixed, or for the
+     * string or boolean of the previous call. Throws only what a {@code Number} of the host's own class throws.
      *
      * @param value a {@code Number}, {@code Boolean} or {@code String}. The caller converts dates and enums
      */
     public Outcome apply(Object value) {
-        Outcome outcome = match(value);
-        if (!outcome.equals(last)) {
-            last = outcome;
+        Decision decision = value instanceof Number given && NumberText.isPlain(given) ? forNumbers() : null;
+        if (decision instanceof Decision.Fixed fixed) {
+            number = fixed.number((Number) value);
+            lastValue = null;
+            pause = 0;
+            last = fixed.outcome();
+        } else if (lastValue == null || !lastValue.equals(value)) {
+            update(decision instanceof Decision.Open open ? open.candidates() : rules.rules(), value);
         }
         return last;
     }
@@ -51,51 +62,52 @@ public final class Plan {
         return number;
     }
 
-    private Outcome match(Object value) {
-        for (Rule rule : rules.rules()) {
-            Matcher m = (rule.pattern == null ? Rule.compile("") : rule.pattern).matcher(rule.text(leaf, value));
-            if (m.matches()) {
-                try {
-                    return series(rule, m, value);
-                } catch (NumberFormatException e) {
-                    return new Outcome.Dropped(rule, "the value is not a number");
-                } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-                    return new Outcome.Lost(rule, "A template or a name is invalid. Correct the rule.");
-                }
-            }
+    Decision forNumbers() {
+        if (forNumbers == null) {
+            forNumbers = Decision.of(rules, leaf);
         }
-        return new Outcome.Dropped(null, "no rule matches");
+        return forNumbers;
     }
 
-    private Outcome series(Rule rule, Matcher m, Object value) {
-        Rule.Fields f = rule.fields;
-        Naming naming = rules.naming();
-        if (f.value() != null && !f.value().isEmpty()) {
-            number = Double.parseDouble(m.replaceAll(f.value())) * f.valueFactor();
-        } else if (value instanceof Number n) {
-            number = n.doubleValue() * f.valueFactor();
-        } else if (value instanceof Boolean b) {
-            number = b ? 1 : 0;
-        } else {
-            return new Outcome.Dropped(rule, "the value is not a number");
+    private void update(List<Rule> candidates, Object value) {
+        String text = String.valueOf(value.toString());
+        // A much shorter text has a good chance, as when a long message is cleared.
+        if (pause > 0 && lastValue != null && text.length() > lastValue.toString().length() / 2) {
+            pause--;
+            return;
         }
-        Map<String, String> labels = new TreeMap<>();
-        String name;
-        if (f.name() == null) {
-            name = leaf.domain() + "_" + leaf.keys().get(0).value() + "_" + String.join("_", leaf.path()) + "_"
-                    + leaf.attribute(f.snakeCase());
-            leaf.keys().stream().skip(1).forEach(key -> labels.put(naming.label(key.name()), key.value()));
-        } else {
-            name = m.replaceAll(f.name());
-            f.labels().forEach((k, v) -> labels.put(naming.label(m.replaceAll(k)), m.replaceAll(v)));
-            labels.entrySet().removeIf(e -> e.getKey().isEmpty() || e.getValue().isEmpty());
+        pause = 0;
+        Match.Result result = match(candidates, new Texts(leaf, text), value);
+        if (!result.outcome().equals(last)) {
+            last = result.outcome();
         }
-        name = naming.metric(name);
-        if (name.isEmpty()) {
-            return new Outcome.Dropped(rule, "the name is empty");
+        number = result.number();
+        lastValue = value instanceof Number given && !NumberText.isBoxed(given) ? null : value;
+    }
+
+    private Match.Result match(List<Rule> candidates, Texts texts, Object value) {
+        for (Rule rule : candidates) {
+            if (rule.outline.verdict(texts.whole(rule)) == Outline.Verdict.NEVER) {
+                continue;
+            }
+            try {
+                Match match = Match.find(rule, texts);
+                if (match != null) {
+                    return match.result(value, rules);
+                }
+            } catch (Match.TooCostlyException e) {
+                pause = PAUSE;
+                return new Match.Result(
+                        value instanceof String && !setsValueFrom(rule)
+                                ? new Outcome.Dropped(rule, "the text is too costly to match, and could give no sample")
+                                : e.loss(rule));
+            }
         }
-        FixedLabels fixed = FixedLabels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
-        String help = f.help() == null ? null : m.replaceAll(f.help());
-        return new Series(rule, leaf, naming.family(name), naming.type(name, f.type()), fixed, help, null);
+        return Match.Result.NO_MATCH;
+    }
+
+    /** Returns whether this rule or a later one can make a sample of a string. If none can, nothing is lost. */
+    private boolean setsValueFrom(Rule first) {
+        return rules.rules().stream().skip(first.index()).anyMatch(rule -> rule.value != null);
     }
 }

@@ -1,9 +1,12 @@
 package dev.outrigger.metrics.internal.rules;
 
 import dev.outrigger.metrics.MetricType;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One rule at its position in a {@link RuleSet}. Immutable, and equal only to itself. */
@@ -22,15 +25,43 @@ public final class Rule {
             boolean cache,
             @Nullable String origin) {}
 
+    /** The templates of one label. */
+    record Label(Template name, Template value) {}
+
+    /** A rule without a pattern also matches a text with a line break. */
+    private static final Pattern EVERYTHING = Pattern.compile(".*", Pattern.DOTALL);
+
     final Fields fields;
-    final @Nullable Pattern pattern;
+    final Pattern pattern;
+    final Outline outline;
+    final MetricType type;
+    final @Nullable Template name;
+    final @Nullable Template help;
+    final @Nullable Template value;
+    final List<Label> labels;
+
+    /** The templates of the name, the help and the labels. */
+    final List<Template> seriesTemplates;
 
     private final int index;
 
     Rule(int index, Fields fields) {
         this.index = index;
         this.fields = fields;
-        this.pattern = fields.pattern == null ? null : compile(fields.pattern);
+        this.pattern = fields.pattern == null ? EVERYTHING : compile(fields.pattern);
+        this.outline = OutlineParser.parse(fields.pattern == null ? "^(?s).*" : fields.pattern);
+        this.type = fields.type == MetricType.GAUGE || fields.type == MetricType.COUNTER ? fields.type : MetricType.UNKNOWN;
+        Matcher groups = emptyMatch(pattern);
+        this.name = fields.name == null ? null : Template.parse(fields.name, groups);
+        this.help = fields.help == null ? null : Template.parse(fields.help, groups);
+        this.value = fields.value == null || fields.value.isEmpty() ? null : Template.parse(fields.value, groups);
+        this.labels = fields.labels.entrySet().stream()
+                .map(label -> new Label(Template.parse(label.getKey(), groups), Template.parse(label.getValue(), groups)))
+                .toList();
+        this.seriesTemplates = Stream.concat(
+                        Stream.concat(Stream.ofNullable(name), Stream.ofNullable(help)),
+                        labels.stream().flatMap(label -> Stream.of(label.name, label.value)))
+                .toList();
     }
 
     /** Returns the expression that a whole text must match, or throws {@link IllegalArgumentException}. */
@@ -59,11 +90,20 @@ public final class Rule {
 
     /** Returns the text that this rule sees. */
     public String text(Leaf leaf, Object value) {
-        return leaf.text(fields.snakeCase) + ": " + (fields.cache ? "<cache>" : value);
+        return new Texts(leaf, String.valueOf(value)).whole(this);
     }
 
     @Override
     public String toString() {
         return origin();
+    }
+
+    /** Java 17 tells the names of a pattern's groups only through a successful match. */
+    private static Matcher emptyMatch(Pattern pattern) {
+        Matcher matcher = Pattern.compile("|" + pattern.pattern()).matcher("");
+        if (!matcher.matches()) {
+            throw new AssertionError("The empty alternative always matches.");
+        }
+        return matcher;
     }
 }

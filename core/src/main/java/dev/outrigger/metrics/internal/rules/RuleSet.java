@@ -4,12 +4,13 @@ import dev.outrigger.metrics.internal.model.FixedLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import javax.management.ObjectName;
 
 /** All rules and options of a source. Thread-safe. */
 public final class RuleSet {
+
+    final Pool pool = new Pool();
 
     private final List<Rule> rules;
     private final Naming naming;
@@ -49,12 +50,14 @@ public final class RuleSet {
 
     /** Returns a series with the labels of a customizer, given by attribute, or the loss if a name is invalid or taken. */
     public Outcome withLabels(Series series, Map<String, String> attributes) {
-        Map<String, String> labels = new TreeMap<>();
-        for (int i = 0; i < series.labels().size(); i++) {
-            labels.put(series.labels().name(i), series.labels().value(i));
+        LabelList labels = new LabelList(naming);
+        labels.addAll(series.labels());
+        attributes.forEach(labels::add);
+        String fault = labels.fault();
+        if (fault != null) {
+            return new Outcome.Lost(series.rule(), fault);
         }
-        attributes.forEach((name, value) -> labels.put(naming.label(name), value));
-        FixedLabels all = FixedLabels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
+        FixedLabels all = labels.encode(null);
         return new Series(
                 series.rule(), series.leaf(), series.name(), series.type(), all, series.ownHelp(), series.valueHead());
     }

@@ -1,0 +1,53 @@
+package dev.outrigger.metrics.internal.rules;
+
+import dev.outrigger.metrics.internal.model.FixedLabels;
+import dev.outrigger.metrics.internal.model.Names;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the labels of one series. For one thread. */
+final class LabelList {
+
+    private final Naming naming;
+    private final Map<String, String> labels = new TreeMap<>();
+    private @Nullable String fault;
+
+    LabelList(Naming naming) {
+        this.naming = naming;
+    }
+
+    void addAll(FixedLabels valid) {
+        for (int i = 0; i < valid.size(); i++) {
+            labels.put(valid.name(i), valid.value(i));
+        }
+    }
+
+    /** Adds a label whose name is still to be converted. */
+    void add(String text, String value) {
+        String name = naming.label(text);
+        // The name stays out of the cause, because it may be made of a value, which may be a secret.
+        if (!Names.isLabel(name)) {
+            fault = "The name of a label is empty, has a colon or begins with two underscores, which Prometheus"
+                    + " does not allow. Give the label another name in the rule.";
+        } else if (labels.put(name, value) != null) {
+            fault = "Two labels have the same name once their characters are converted. Give one of them another"
+                    + " name in the rule.";
+        }
+    }
+
+    /** Returns why the labels cannot be served, or null if they can. */
+    @Nullable
+    String fault() {
+        return fault;
+    }
+
+    FixedLabels encode(@Nullable Pool pool) {
+        if (pool == null) {
+            return FixedLabels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
+        }
+        List<String> names = pool.share(List.copyOf(labels.keySet()));
+        return pool.share(FixedLabels.of(names, labels.values().stream().map(pool::share).toList()));
+    }
+}

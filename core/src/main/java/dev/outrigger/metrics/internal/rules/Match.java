@@ -1,0 +1,152 @@
+package dev.outrigger.metrics.internal.rules;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
+
+/** A rule that has matched a text, and the sample that it makes of it. For one thread. */
+final class Match {
+
+    private final Rule rule;
+    private final Texts texts;
+    private final Matcher groups;
+
+    /** An outcome, and the number if it is a series. */
+    record Result(Outcome outcome, double number) {
+
+        static final Result NO_MATCH = new Result(new Outcome.Dropped(null, "no rule matches"));
+
+        Result(Outcome outcome) {
+            this(outcome, Double.NaN);
+        }
+    }
+
+    /** Thrown if a pattern cannot tell whether it matches. The message is the cause of the loss. */
+    static final class TooCostlyException extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        private final String reason;
+
+        private TooCostlyException(String reason) {
+            super(reason, null, false, false);
+            this.reason = reason;
+        }
+
+        Outcome.Lost loss(Rule rule) {
+            return new Outcome.Lost(rule, reason);
+        }
+    }
+
+    private Match(Rule rule, Texts texts, Matcher groups) {
+        this.rule = rule;
+        this.texts = texts;
+        this.groups = groups;
+    }
+
+    /** Returns the match of a rule, or null if there is none. */
+    static @Nullable Match find(Rule rule, Texts texts) throws TooCostlyException {
+        Matcher groups = rule.pattern.matcher(Budget.limit(texts.whole(rule)));
+        try {
+            return groups.matches() ? new Match(rule, texts, groups) : null;
+        } catch (Budget.ExceededException e) {
+            throw new TooCostlyException("The pattern backtracks too much on this text. Begin it with literal text,"
+                    + " replace .* by a narrower class such as [^,]*, or exclude the attribute.");
+        } catch (StackOverflowError e) {
+            throw new TooCostlyException("The pattern overflows the stack on this text. Repeat a class instead of a"
+                    + " group, as in [ab]* for (a|b)*, or exclude the attribute.");
+        }
+    }
+
+    /** Returns whether the name, the help or a label holds a part of the value. */
+    boolean seriesReadsValue() {
+        return rule.seriesTemplates.stream().anyMatch(this::readsValue);
+    }
+
+    boolean readsValue(Template template) {
+        return !rule.fields.cache() && template.readsFrom(texts.head(rule).length(), groups);
+    }
+
+    String expand(Template template) {
+        return template.expand(groups, texts.whole(rule));
+    }
+
+    /** Returns the sample. A value that would give none anyway is not lost, whatever is wrong with the rule. */
+    Result result(Object value, RuleSet rules) {
+        double number;
+        if (rule.value != null && rule.value.fault != null) {
+            return new Result(new Outcome.Lost(rule, rule.value.fault));
+        } else if (rule.value != null) {
+            try {
+                number = Double.parseDouble(expand(rule.value)) * rule.fields.valueFactor();
+            } catch (NumberFormatException e) {
+                return new Result(new Outcome.Dropped(rule, "the rule's value is not a number"));
+            }
+        } else if (value instanceof Number given) {
+            number = given.doubleValue() * rule.fields.valueFactor();
+        } else if (value instanceof Boolean flag) {
+            number = flag ? 1 : 0;
+        } else {
+            return new Result(new Outcome.Dropped(rule, "the value is text, and the rule sets no value"));
+        }
+        // A string can be long, and the pool would keep its parts after the MBean is gone.
+        return new Result(series(rules.naming(), value instanceof String ? null : rules.pool), number);
+    }
+
+    private Outcome series(Naming naming, @Nullable Pool pool) {
+        String name = naming.metric(rule.name == null ? defaultName() : expand(rule.name));
+        if (name.isEmpty() && (rule.name == null || rule.name.fault == null)) {
+            return new Outcome.Dropped(rule, "the name is empty");
+        }
+        for (Template template : rule.seriesTemplates) {
+            if (template.fault != null) {
+                return new Outcome.Lost(rule, template.fault);
+            }
+        }
+        LabelList labels = labels(naming);
+        String fault = labels.fault();
+        if (fault != null) {
+            return new Outcome.Lost(rule, fault);
+        }
+        String value = texts.value(rule);
+        int colon = value.lastIndexOf(':');
+        return new Series(
+                rule,
+                texts.leaf,
+                share(naming.family(name), pool),
+                naming.type(name, rule.type),
+                labels.encode(pool),
+                rule.help == null ? null : share(expand(rule.help), pool),
+                colon < 0 ? null : value.substring(0, colon));
+    }
+
+    private String defaultName() {
+        Leaf leaf = texts.leaf;
+        StringBuilder name = new StringBuilder(leaf.domain());
+        if (!leaf.keys().isEmpty()) {
+            name.append('_').append(leaf.keys().get(0).value());
+        }
+        leaf.path().forEach(outer -> name.append('_').append(outer));
+        return name.append('_').append(leaf.attribute(rule.fields.snakeCase())).toString();
+    }
+
+    private LabelList labels(Naming naming) {
+        LabelList labels = new LabelList(naming);
+        if (rule.name == null) {
+            List<Leaf.Key> keys = texts.leaf.keys();
+            keys.stream().skip(1).forEach(key -> labels.add(key.name(), key.value()));
+        }
+        for (Rule.Label label : rule.labels) {
+            String name = expand(label.name());
+            String value = expand(label.value());
+            if (!name.isEmpty() && !value.isEmpty()) {
+                labels.add(name, value);
+            }
+        }
+        return labels;
+    }
+
+    private static String share(String text, @Nullable Pool pool) {
+        return pool == null ? text : pool.share(text);
+    }
+}
