@@ -2,12 +2,14 @@ package dev.outrigger.netty;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.netty.internal.tls.TlsAlgorithms;
 import dev.outrigger.netty.internal.tls.TlsIdentity;
 import dev.outrigger.netty.internal.tls.TlsSource;
 import dev.outrigger.netty.internal.tls.TlsTrust;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,11 +29,13 @@ public final class Tls {
     private final TlsIdentity identity;
     private final Optional<TlsTrust> trust;
     private final boolean certificateRequired;
+    private final TlsAlgorithms algorithms;
 
-    private Tls(TlsIdentity identity, Optional<TlsTrust> trust, boolean certificateRequired) {
+    private Tls(TlsIdentity identity, Optional<TlsTrust> trust, boolean certificateRequired, TlsAlgorithms algorithms) {
         this.identity = identity;
         this.trust = trust;
         this.certificateRequired = certificateRequired;
+        this.algorithms = algorithms;
     }
 
     /**
@@ -65,6 +69,17 @@ public final class Tls {
     }
 
     /**
+     * Returns settings with one of several certificates in a PKCS #12 or JKS file. The other entries are ignored.
+     *
+     * @param password the password of the store and of this key. It is copied, so the caller may clear the array
+     * @param alias the name of the entry with the private key
+     */
+    public static Tls keyStore(Path file, char[] password, String alias) {
+        return of(TlsIdentity.keyStoreFile(
+                requireNonNull(file, "file"), password.clone(), requireNonNull(alias, "alias")));
+    }
+
+    /**
      * Returns settings with a certificate from a key store in memory. The store is read only once, so a new certificate
      * needs a new sidecar.
      *
@@ -75,7 +90,7 @@ public final class Tls {
     }
 
     private static Tls of(TlsIdentity identity) {
-        return new Tls(identity, Optional.empty(), false);
+        return new Tls(identity, Optional.empty(), false, TlsAlgorithms.DEFAULT);
     }
 
     /**
@@ -91,8 +106,18 @@ public final class Tls {
      * @param authorities a PEM file with the certificates of the authorities
      */
     public Tls trustClients(Path authorities) {
-        return new Tls(
-                identity, Optional.of(TlsTrust.pem(requireNonNull(authorities, "authorities"))), certificateRequired);
+        return trusting(TlsTrust.pem(requireNonNull(authorities, "authorities")));
+    }
+
+    /**
+     * Asks clients for a certificate as {@link #trustClients(Path)} does, but takes the authorities from a PKCS #12 or
+     * JKS file.
+     *
+     * @param password the password of the store, or empty to read it without one. It is copied, so the caller may clear
+     *     the array
+     */
+    public Tls trustClients(Path authorities, char[] password) {
+        return trusting(TlsTrust.keyStoreFile(requireNonNull(authorities, "authorities"), password.clone()));
     }
 
     /**
@@ -100,10 +125,11 @@ public final class Tls {
      * memory.
      */
     public Tls trustClients(KeyStore authorities) {
-        return new Tls(
-                identity,
-                Optional.of(TlsTrust.keyStore(requireNonNull(authorities, "authorities"))),
-                certificateRequired);
+        return trusting(TlsTrust.keyStore(requireNonNull(authorities, "authorities")));
+    }
+
+    private Tls trusting(TlsTrust authorities) {
+        return new Tls(identity, Optional.of(authorities), certificateRequired, algorithms);
     }
 
     /**
@@ -117,12 +143,35 @@ public final class Tls {
      * {@link #trustClients(Path) trustClients} was not called too.
      */
     public Tls requireClientCertificate() {
-        return new Tls(identity, trust, true);
+        return new Tls(identity, trust, true, algorithms);
+    }
+
+    /**
+     * Accepts only these versions of TLS, for example because a policy forbids TLS 1.2.
+     *
+     * <p>Default: {@code TLSv1.2} and {@code TLSv1.3}.
+     *
+     * @throws IllegalArgumentException if there is no name, or one other than these two
+     */
+    public Tls protocols(String... names) {
+        return new Tls(identity, trust, certificateRequired, algorithms.withProtocols(List.of(names)));
+    }
+
+    /**
+     * Accepts only these cipher suites. A version of TLS for which the list has no suite is not accepted.
+     *
+     * <p>Default: Netty's selection of the suites of the JVM.
+     *
+     * @param names Java's standard names, such as {@code TLS_AES_256_GCM_SHA384}
+     * @throws IllegalArgumentException if there is no name, or this JVM does not support one
+     */
+    public Tls cipherSuites(String... names) {
+        return new Tls(identity, trust, certificateRequired, algorithms.withCipherSuites(List.of(names)));
     }
 
     /** Returns these certificates with the rules for clients of other settings. */
     Tls withClientsOf(Tls other) {
-        return new Tls(identity, other.trust, other.certificateRequired);
+        return new Tls(identity, other.trust, other.certificateRequired, other.algorithms);
     }
 
     boolean trustsClients() {
@@ -140,6 +189,6 @@ public final class Tls {
      * @throws IllegalArgumentException if client certificates are required but no authority is trusted
      */
     TlsSource open(InstantSource clock) {
-        return TlsSource.read(identity, trust, certificateRequired, clock);
+        return TlsSource.read(identity, trust, certificateRequired, algorithms, clock);
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.time.InstantSource;
@@ -123,6 +124,35 @@ final class TlsFilesTest {
         assertThatThrownBy(() -> read(Tls.keyStore(CERTIFICATES.trustStore("ca"), TestCertificates.PASSWORD)))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageContaining("no private key");
+    }
+
+    @Test
+    void anAliasSelectsOneEntryOfAKeyStore() throws Exception {
+        char[] password = TestCertificates.PASSWORD;
+        KeyStore both = CERTIFICATES.keyStore("server");
+        KeyStore expired = CERTIFICATES.keyStore("expired");
+        both.setKeyEntry(
+                "expired", expired.getKey("expired", password), password, expired.getCertificateChain("expired"));
+        Path store = directory.resolve("both.p12");
+        try (var out = Files.newOutputStream(store)) {
+            both.store(out, password);
+        }
+        assertThat(read(Tls.keyStore(store, password, "server")).certificateExpiry())
+                .isInTheFuture();
+        assertThat(read(Tls.keyStore(store, password, "expired")).certificateExpiry())
+                .isInThePast();
+        assertThatThrownBy(() -> read(Tls.keyStore(store, password, "other")))
+                .isInstanceOf(UnusableFileException.class)
+                .hasMessageContaining("alias: 'other'");
+    }
+
+    @Test
+    void protocolsAndCipherSuitesThatNoHandshakeCanUseAreRefused() {
+        Tls tls = Tls.pem(directory, directory);
+        assertThatIllegalArgumentException().isThrownBy(tls::protocols);
+        assertThatIllegalArgumentException().isThrownBy(() -> tls.protocols("TLSv1.1", "TLSv1.2"));
+        assertThatIllegalArgumentException().isThrownBy(tls::cipherSuites);
+        assertThatIllegalArgumentException().isThrownBy(() -> tls.cipherSuites("TLS_AES_128_GCM_SHA256", "RC4"));
     }
 
     @Test

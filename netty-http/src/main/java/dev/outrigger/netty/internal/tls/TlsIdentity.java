@@ -17,7 +17,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source of the server's certificate and private key.
@@ -56,12 +58,29 @@ public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {
     }
 
     public static TlsIdentity keyStoreFile(Path file, char[] password) {
+        return new TlsIdentity(List.of(file), contents -> keyManagers(load(contents.get(0), password), password));
+    }
+
+    /** Uses one entry only. The others may have other passwords, or certificates that have expired. */
+    public static TlsIdentity keyStoreFile(Path file, char[] password, String alias) {
         return new TlsIdentity(List.of(file), contents -> {
-            // The JDK reads JKS files with this type too.
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(new ByteArrayInputStream(contents.get(0)), password);
-            return keyManagers(store, password);
+            KeyStore store = load(contents.get(0), password);
+            if (!(store.getKey(alias, password) instanceof PrivateKey key)) {
+                throw new UnusableFileException("alias: '" + alias + "' (expected: the alias of a private key)");
+            }
+            return keyManagers(
+                    key,
+                    Stream.of(store.getCertificateChain(alias))
+                            .map(X509Certificate.class::cast)
+                            .toList());
         });
+    }
+
+    static KeyStore load(byte[] content, char @Nullable [] password) throws GeneralSecurityException, IOException {
+        // The JDK reads JKS files with this type too.
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(new ByteArrayInputStream(content), password);
+        return store;
     }
 
     public static TlsIdentity keyStore(KeyStore store, char[] password) {
@@ -94,7 +113,7 @@ public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {
         Instant start = Instant.MIN;
         Instant expiry = Instant.MAX;
         for (String alias : Collections.list(store.aliases())) {
-            if (store.isKeyEntry(alias)) {
+            if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
                 for (Certificate certificate : store.getCertificateChain(alias)) {
                     Instant begin =
                             ((X509Certificate) certificate).getNotBefore().toInstant();

@@ -64,7 +64,11 @@ public final class TlsSource {
      * @throws IllegalArgumentException if client certificates are required but no authority is trusted
      */
     public static TlsSource read(
-            TlsIdentity identity, Optional<TlsTrust> trust, boolean certificateRequired, InstantSource clock) {
+            TlsIdentity identity,
+            Optional<TlsTrust> trust,
+            boolean certificateRequired,
+            TlsAlgorithms algorithms,
+            InstantSource clock) {
         if (certificateRequired && trust.isEmpty()) {
             throw new IllegalArgumentException("tls: requireClientCertificate() (expected: trustClients() with it)");
         }
@@ -77,18 +81,24 @@ public final class TlsSource {
                 List<byte[]> authorities = contents.subList(identityFiles.size(), contents.size());
                 clients = Optional.of(trust.get().parser().parse(authorities));
             }
-            return newContext(
-                    identity.parser().parse(contents.subList(0, identityFiles.size())), clients, certificateRequired);
+            TlsIdentity.Keys keys = identity.parser().parse(contents.subList(0, identityFiles.size()));
+            return newContext(keys, clients, certificateRequired, algorithms);
         });
         return new TlsSource(content, certificateRequired, clock, files.isEmpty() ? List.of() : List.of(content));
     }
 
     private static Context newContext(
-            TlsIdentity.Keys keys, Optional<X509ExtendedTrustManager> clientTrust, boolean certificateRequired)
+            TlsIdentity.Keys keys,
+            Optional<X509ExtendedTrustManager> clientTrust,
+            boolean certificateRequired,
+            TlsAlgorithms algorithms)
             throws SSLException {
         SslContextBuilder builder = SslContextBuilder.forServer(keys.managers())
                 .sslProvider(SslProvider.JDK) // A sidecar must not bring native libraries into the host's process.
-                .protocols("TLSv1.3", "TLSv1.2");
+                .protocols(algorithms.protocols());
+        if (!algorithms.cipherSuites().isEmpty()) {
+            builder.ciphers(algorithms.cipherSuites());
+        }
         clientTrust.ifPresent(
                 trust -> builder.clientAuth(certificateRequired ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL)
                         .trustManager(certificateRequired ? trust : new DeferredTrust(trust)));

@@ -25,6 +25,12 @@ public record TlsTrust(List<Path> files, WatchedFiles.Parser<X509ExtendedTrustMa
                 List.of(authorities), contents -> trustManager(Pem.certificates(authorities, contents.get(0))));
     }
 
+    public static TlsTrust keyStoreFile(Path file, char[] password) {
+        return new TlsTrust(
+                List.of(file),
+                contents -> trustManager(TlsIdentity.load(contents.get(0), password.length == 0 ? null : password)));
+    }
+
     public static TlsTrust keyStore(KeyStore authorities) {
         return new TlsTrust(List.of(), contents -> trustManager(authorities));
     }

@@ -108,7 +108,7 @@ final class CertificateBundleTest {
     void aRenewalInAnotherOrderIsUsedAndASkippedCertificateDoesNotExpire() throws Exception {
         write("server middle", "server");
         TlsSource source =
-                TlsSource.read(TlsIdentity.pem(bundle(), key()), Optional.empty(), false, InstantSource.system());
+                TlsSource.read(TlsIdentity.pem(bundle(), key()), Optional.empty(), false, TlsAlgorithms.DEFAULT, InstantSource.system());
 
         write("renewed renewed root other middle", "renewed");
         source.watchedFiles().forEach(WatchedResource::refresh);
