@@ -37,6 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Configures and starts an {@link OpsSidecar}. {@link OpsSidecar#builder} creates one.
@@ -552,6 +553,27 @@ public final class OpsSidecarBuilder implements Registrar {
     @Override
     public OpsSidecarBuilder routes(Function<? super SidecarContext, ? extends List<Route>> routes) {
         config.routeFactories.add(requireNonNull(routes, "routes"));
+        return this;
+    }
+
+    /**
+     * Lets the host remove, copy or wrap routes, including those of the library. For example, a host can serve the
+     * metrics at the path that its scrapers know, or offer nothing but probes and metrics. Each call adds an editor,
+     * which gets the result of the one before.
+     *
+     * <p>Default: all routes are served as they are.
+     *
+     * <p>{@link #anonymous}, the list of routes and the OpenAPI document apply to the result. The status page and other
+     * members still ask for the usual paths. Later releases add routes, so select routes by their path or access.
+     *
+     * <p>A route must keep its {@linkplain Route#lane() lane}. A wrapper may call a handler later and on another
+     * thread, unless the lane is {@link dev.outrigger.http.Lane#LOOP}.
+     *
+     * @param editor gets all routes as an immutable list, and returns those to serve. {@link #start()} calls it before
+     *     the port opens, passes on what it throws, and refuses a result in which two routes conflict
+     */
+    public OpsSidecarBuilder editRoutes(UnaryOperator<List<Route>> editor) {
+        config.routeEditors.add(requireNonNull(editor, "editor"));
         return this;
     }
 

@@ -76,6 +76,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Creates the parts of a sidecar from its settings, connects them, and starts them in order. Used by one thread. */
@@ -220,7 +221,7 @@ final class SidecarAssembly {
 
     private List<ListenerConfig> listenerConfigs(
             HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
-        RouteTable table = RouteTable.of(config.pathPrefix, routes(health, context, previousRun));
+        RouteTable table = RouteTable.of(config.pathPrefix, edited(routes(health, context, previousRun)));
         config.access.validate(
                 table, listeners.stream().map(OpenListener::listener).toList());
         routeTable.set(table);
@@ -251,6 +252,14 @@ final class SidecarAssembly {
             listenerConfigs.add(new ListenerConfig(open.listener().address(), serverContext, open.tls()));
         }
         return listenerConfigs;
+    }
+
+    private List<Route> edited(List<Route> routes) {
+        List<Route> edited = routes;
+        for (UnaryOperator<List<Route>> editor : config.routeEditors) {
+            edited = editor.apply(List.copyOf(edited));
+        }
+        return edited;
     }
 
     /** Returns all routes. Each one that the host has not added is the library's, and gives way unless its name is fixed. */

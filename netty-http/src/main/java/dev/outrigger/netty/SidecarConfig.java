@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** The settings of a sidecar, with their defaults. Each value is checked before it is set. Used by one thread. */
@@ -57,6 +58,7 @@ final class SidecarConfig {
     final AccessConfig access = new AccessConfig();
     final List<Route> routes = new ArrayList<>();
     final List<Function<? super SidecarContext, ? extends List<Route>>> routeFactories = new ArrayList<>();
+    final List<UnaryOperator<List<Route>>> routeEditors = new ArrayList<>();
     final List<MetricsSource> metrics = new ArrayList<>();
     final List<Function<? super SidecarContext, ? extends MetricsSource>> metricsFactories = new ArrayList<>();
     final StatusLines statusLines = new StatusLines();
