@@ -71,7 +71,8 @@ async function refresh() {
 
 async function readRoutes() {
     if (listedRoutes.length === 0) {
-        const routes = await get('', PATIENCE_SECONDS).then(root => root.routes).catch(() => []);
+        const own = location.origin + location.pathname; // The host may have moved the page, and serve something else at the root.
+        const routes = await get(own, PATIENCE_SECONDS).then(root => root.routes).catch(() => []);
         const prefix = (routes[0]?.path ?? '/').length; // of the root itself, such as /ops/
         listedRoutes = routes.flatMap(route => route.methods.map(method => `${method} ${route.path.slice(prefix)}`));
     }
