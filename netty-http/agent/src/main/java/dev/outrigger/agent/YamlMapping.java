@@ -82,6 +82,11 @@ final class YamlMapping {
         return value(key).map(node -> child(key, node, lineOf(key)));
     }
 
+    /** Returns a mapping, which has no keys if this key is absent. */
+    YamlMapping mappingOrEmpty(String key) {
+        return mapping(key).orElseGet(() -> document.mapping(path + key + ".", lineOf(key), Map.of()));
+    }
+
     /** Returns a list of mappings, which is empty if the key is absent. */
     List<YamlMapping> mappings(String key) {
         return items(key).stream()
