@@ -1,17 +1,26 @@
 package dev.outrigger.agent;
 
+import dev.outrigger.http.PathTemplate;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** The mapping {@code httpServer} of jmx_exporter's file, and what it makes of a sidecar. Immutable. */
 final class ExporterHttp {
 
-    private final boolean tls;
+    private final Optional<ExporterTls> tls;
+    private final Optional<ExporterPassword> password;
+    private final Optional<String> metricsPath;
 
-    private ExporterHttp(boolean tls) {
+    private ExporterHttp(Optional<ExporterTls> tls, Optional<ExporterPassword> password, Optional<String> metricsPath) {
         this.tls = tls;
+        this.password = password;
+        this.metricsPath = metricsPath;
     }
 
     /**
@@ -22,13 +31,49 @@ final class ExporterHttp {
      * @throws IllegalArgumentException with file, line and cause
      */
     static ExporterHttp read(YamlMapping root, Map<String, String> environment) {
+        // A list or a text is refused, since it may be a protection that is written wrongly.
+        Optional<YamlMapping> server = isOn(root, "httpServer") ? root.mapping("httpServer") : Optional.empty();
+        server.ifPresent(keys -> keys.has("threads")); // The sidecar has its own threads, and a scrape that waits holds none.
+        Variables variables = new Variables(environment);
         return new ExporterHttp(
-                root.mapping("httpServer").filter(server -> server.has("ssl")).isPresent());
+                server.filter(keys -> isOn(keys, "ssl")).map(keys -> ExporterTls.read(keys, variables)),
+                server.filter(keys -> isOn(keys, "authentication")).map(keys -> ExporterPassword.read(keys, variables)),
+                server.flatMap(keys -> keys.orWarn("metrics", keys::mapping, "a mapping"))
+                        .flatMap(ExporterHttp::metricsPath));
+    }
+
+    /** As in the exporter, a key without a value asks for the protection too. */
+    private static boolean isOn(YamlMapping parent, String key) {
+        try {
+            return parent.has(key) && parent.flag(key).orElse(true);
+        } catch (IllegalArgumentException noBoolean) {
+            return true;
+        }
+    }
+
+    private static Optional<String> metricsPath(YamlMapping metrics) {
+        Optional<String> path = metrics.text("path").map(text -> "/" + text.strip().replaceAll("^/|/$", ""));
+        if (path.isPresent() && !isLiteral(path.get())) {
+            metrics.warn(
+                    "path",
+                    "The metrics are only at /metrics, because a path may have only letters, digits and the characters"
+                            + " ._~- between its slashes. Change metrics_path in Prometheus.");
+            return Optional.empty();
+        }
+        return path;
+    }
+
+    private static boolean isLiteral(String path) {
+        try {
+            return PathTemplate.of(path).isLiteral();
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
     }
 
     /** Tells whether the file asks for TLS, so that only a start finds all faults. */
     boolean hasTls() {
-        return tls;
+        return tls.isPresent();
     }
 
     /**
@@ -39,5 +84,57 @@ final class ExporterHttp {
      * @param rules the source with the rules of the file
      * @throws IllegalArgumentException if a setting does not fit the file or the address
      */
-    void applyTo(OpsSidecarBuilder sidecar, Settings settings, boolean exporterArgument, JmxSource rules) {}
+    void applyTo(OpsSidecarBuilder sidecar, Settings settings, boolean exporterArgument, JmxSource rules) {
+        boolean tokens = settings.value(Setting.TOKEN_FILE).isPresent();
+        boolean loopback = ConfiguredSidecar.address(settings).getAddress().isLoopbackAddress();
+        // Nobody has chosen to open the other routes: the exporter has none, and its password covers the whole port.
+        boolean restricted = !tokens && (password.isPresent() || (exporterArgument && !loopback));
+        Set<String> metricsPaths = metricsPaths(settings);
+        tls.ifPresent(ofFile -> sidecar.tls(ofFile.with(settings)));
+        if (restricted) {
+            if (isTrue(settings, "maintenance")) {
+                AgentSettings.refuse(
+                        settings, "maintenance", "token-file too, since this port serves only metrics and probes without it");
+            }
+            // Callers who are not identified see no messages.
+            sidecar.auth(request -> Optional.empty()).withoutStatusPage().editRoutes(ExporterRoutes::probesAndMetrics);
+        }
+        if (restricted || password.isPresent()) {
+            metricsPaths.forEach(sidecar::anonymous);
+        }
+        if (isTrue(settings, "explain-rules")) {
+            if (!tokens && !loopback) {
+                AgentSettings.refuse(
+                        settings, "explain-rules", "token-file too, since other machines can reach the address");
+            }
+            addRulesRoute(sidecar, settings, rules, restricted);
+        }
+        Optional<PasswordGuard> guard = password.map(expected -> new PasswordGuard(expected, tokens));
+        sidecar.editRoutes(new ExporterRoutes(metricsPaths, guard));
+    }
+
+    /** The status page needs {@code /metrics}, so that path stays. */
+    private Set<String> metricsPaths(Settings settings) {
+        Set<String> paths = new LinkedHashSet<>();
+        if (AgentSettings.choice(settings, "exporter-names", "1.x", "0.20").equals("0.20")) {
+            paths.add("/");
+        }
+        metricsPath.ifPresent(paths::add);
+        paths.add(ExporterRoutes.METRICS);
+        return paths;
+    }
+
+    private static void addRulesRoute(OpsSidecarBuilder sidecar, Settings settings, JmxSource rules, boolean restricted) {
+        if (restricted) {
+            // Open to all local users, the route would show what the password protects.
+            Agent.LOG.warn("explain-rules has no effect, because the exporter's file has a password, which does not"
+                    + " open /rules. Set token-file, and send a token.");
+        } else {
+            sidecar.route(RulesRoute.of(rules, settings));
+        }
+    }
+
+    private static boolean isTrue(Settings settings, String name) {
+        return AgentSettings.choice(settings, name, "false", "true").equals("true");
+    }
 }
