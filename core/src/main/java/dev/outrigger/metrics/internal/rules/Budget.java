@@ -6,10 +6,16 @@ package dev.outrigger.metrics.internal.rules;
  */
 final class Budget {
 
-    /** All rules of a real file together read 13,000 characters for a usual text, and 1.6 million for one of 10,000. */
-    private static final long READS = 10_000_000;
+    /** A rule of a real file reads some thousand characters for a usual text. */
+    private static final long BASE = 2_000_000;
 
-    private static final long READS_PER_CHARACTER = 100;
+    /** Honest rules such as {@code (.+)=(.+)>} read a long text once for each separator in it. */
+    private static final long PER_CHARACTER = 10_000;
+
+    /** Less than a second. Beyond that, only work that is linear in the length of the text is allowed. */
+    private static final long MAX = 100_000_000;
+
+    private static final long PER_CHARACTER_BEYOND_MAX = 20;
 
     private long left;
 
@@ -24,7 +30,7 @@ final class Budget {
     }
 
     Budget(String text) {
-        this.left = READS + READS_PER_CHARACTER * text.length();
+        this.left = Math.min(BASE + PER_CHARACTER * text.length(), MAX + PER_CHARACTER_BEYOND_MAX * text.length());
     }
 
     /** Returns a text that can be read only within its own budget. */
