@@ -36,10 +36,15 @@ import javax.management.ObjectName;
  * <p>If several MBeans match, those without the attribute are skipped. All others must pass the comparison, and there must be at least one.
  * The attribute must be a number, a boolean, a text or a constant of an enum. Any other value fails each comparison, and so do {@code null},
  * NaN and infinity. A check has one comparison: a second one throws an {@link IllegalStateException}.
+ *
+ * <p>A check does not log in. If the MBean server refuses it with a {@link SecurityException}, it fails with a message and an action that say so.
  */
 public final class JmxCheck implements HealthCheck {
 
     private static final int MAX_LISTED_ATTRIBUTES = 30;
+
+    private static final String WHEN_REFUSED =
+            "Let callers without a user read the MBeans of this check, since a check does not log in.";
 
     private final Supplier<MBeanServer> mbeanServer;
     private final List<ObjectName> patterns;
@@ -124,7 +129,12 @@ public final class JmxCheck implements HealthCheck {
     public HealthResult check() {
         MBeanServer server = mbeanServer.get();
         Set<ObjectName> beans = new TreeSet<>();
-        patterns.forEach(pattern -> beans.addAll(server.queryNames(pattern, null)));
+        try {
+            patterns.forEach(pattern -> beans.addAll(server.queryNames(pattern, null)));
+        } catch (SecurityException e) {
+            return HealthResult.unhealthy("the MBean server refuses to look for " + patternsAsText() + ": " + e)
+                    .withAction(WHEN_REFUSED);
+        }
         if (beans.isEmpty()) {
             return HealthResult.unhealthy("no MBean matches " + patternsAsText());
         }
@@ -135,6 +145,7 @@ public final class JmxCheck implements HealthCheck {
         String attribute = wanted.attribute();
         List<String> faults = new ArrayList<>();
         int skipped = 0;
+        int refused = 0;
         for (ObjectName bean : beans) {
             try {
                 Object value = server.getAttribute(bean, attribute);
@@ -144,6 +155,9 @@ public final class JmxCheck implements HealthCheck {
                 }
             } catch (AttributeNotFoundException | InstanceNotFoundException e) {
                 skipped++;
+            } catch (SecurityException e) { // Not of a getter, whose exceptions the server wraps.
+                refused++;
+                faults.add("the MBean server refuses to read " + attribute + " of " + bean + ": " + e);
             } catch (JMException | RuntimeException e) {
                 faults.add(attribute + " of " + bean + " cannot be read: " + (e.getCause() == null ? e : e.getCause()));
             }
@@ -154,8 +168,9 @@ public final class JmxCheck implements HealthCheck {
         } else if (faults.isEmpty()) {
             return HealthResult.healthy();
         }
-        return HealthResult.unhealthy(
+        HealthResult result = HealthResult.unhealthy(
                 faults.get(0) + (faults.size() == 1 ? "" : "; " + faults.size() + " MBeans fail in all"));
+        return refused == faults.size() ? result.withAction(WHEN_REFUSED) : result;
     }
 
     /** Helps a user without a JMX console. The names that resemble the missing one come first. */

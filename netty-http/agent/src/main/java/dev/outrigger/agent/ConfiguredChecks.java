@@ -25,9 +25,6 @@ final class ConfiguredChecks {
     private static final CheckOptions OPTIONS =
             CheckOptions.readiness().interval(Duration.ofSeconds(1)).timeout(Duration.ofSeconds(5));
 
-    private static final String WHILE_MISSING =
-            "This is normal while the node starts or stops. At other times, " + AgentSettings.PATTERN_REMEDY;
-
     private static final String PREFIX = "check-";
     private static final String COMPARISONS =
             "values such as 3 or NORMAL, separated by commas; != and such values; or one of > >= < <= and a number";
@@ -61,7 +58,7 @@ final class ConfiguredChecks {
         String scope = AgentSettings.choice(settings, prefix + "scope", "local", "cluster", "external");
         CheckOptions options = OPTIONS.scope(CheckScope.valueOf(scope.toUpperCase(Locale.ROOT)));
         JmxCheck exists = settings.read(
-                        prefix + "mbeans", AgentSettings.PATTERNS, text -> JmxCheck.of(PlatformServer.view(), AgentSettings.patterns(text)))
+                        prefix + "mbeans", AgentSettings.PATTERNS, text -> JmxCheck.of(PlatformServer.strictView(), AgentSettings.patterns(text)))
                 .orElseThrow();
         JmxCheck check = withComparison(exists, settings, prefix);
         Optional<String> action = settings.read(prefix + "action", "what an operator should do", text -> text);
@@ -93,7 +90,13 @@ final class ConfiguredChecks {
     }
 
     private static boolean isMissing(JmxCheck exists) {
-        return exists.check().status() != HealthStatus.HEALTHY;
+        HealthResult result = exists.check();
+        return result.status() != HealthStatus.HEALTHY && !isRefusal(result);
+    }
+
+    /** No other result of a {@link JmxCheck} has an action. */
+    private static boolean isRefusal(HealthResult result) {
+        return result.action().isPresent();
     }
 
     private static JmxCheck withComparison(JmxCheck exists, Settings settings, String prefix) {
@@ -135,13 +138,20 @@ final class ConfiguredChecks {
 
     private static HealthResult run(JmxCheck exists, JmxCheck check, Optional<String> action) {
         HealthResult result = check.check();
-        if (result.status() == HealthStatus.HEALTHY) {
+        if (result.status() == HealthStatus.HEALTHY || isRefusal(result)) {
             return result;
         }
+        if (!PlatformServer.hostHasServer() && isMissing(exists)) {
+            return result.withAction(whileMissing());
+        }
         if (check.equals(exists)) {
-            return result.withAction(action.orElse(WHILE_MISSING));
+            return result.withAction(action.orElseGet(ConfiguredChecks::whileMissing));
         }
         // The action of a comparison is for a bad value. A node that only starts must not ask for a new disk.
-        return result.withAction(isMissing(exists) ? WHILE_MISSING : action.orElse(null));
+        return result.withAction(isMissing(exists) ? whileMissing() : action.orElse(null));
+    }
+
+    private static String whileMissing() {
+        return "This is normal while the node starts or stops. At other times, " + UnmatchedPatterns.remedy();
     }
 }

@@ -16,6 +16,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricFamilyDescriptor;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -50,7 +51,8 @@ final class JvmSeries {
         PrometheusRegistry adapting = new PrometheusRegistry() {
             @Override
             public void register(Collector collector) {
-                if (String.valueOf(collector.getPrometheusName()).startsWith("jvm_threads_deadlocked")) {
+                MetricFamilyDescriptor family = collector.getMetricFamilyDescriptor();
+                if (family != null && family.getPrometheusName().startsWith("jvm_threads_deadlocked")) {
                     served.register(new DeadlockSearch(collector, nanoTime));
                 } else {
                     served.register(namesOf020 ? () -> as020(collector.collect()) : collector);

@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlatformServer extends ReadOnlyServer {
 
-    static final String REFUSAL_REMEDY =
-            "The agent acts as no user of the product, so let callers without a user read these MBeans.";
-
     private static final ObjectName RUNTIME = name("java.lang:type=Runtime");
 
     /** Unlike the other MBeans of the JVM, a host cannot get this one and put it into a server of its own. */
@@ -101,8 +98,8 @@ final class PlatformServer extends ReadOnlyServer {
                     throw e;
                 } else if (!strict && !refusalLogged.getAndSet(true)) {
                     Agent.LOG.warn(
-                            "metrics: the product refuses to list its MBeans, so only those of the JVM are served. {} The refusal: {}",
-                            REFUSAL_REMEDY,
+                            "metrics: the product refuses to list its MBeans, so only those of the JVM are served. "
+                                    + "Let callers without a user list and read them, since the agent does not log in: {}",
                             e.toString());
                 }
             }

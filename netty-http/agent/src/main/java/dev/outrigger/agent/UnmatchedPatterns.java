@@ -1,5 +1,6 @@
 package dev.outrigger.agent;
 
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.JmxCheck;
 import dev.outrigger.metrics.MetricFamily;
@@ -36,6 +37,13 @@ final class UnmatchedPatterns implements MetricsSource {
         return patterns;
     }
 
+    /** Returns what to do about a pattern that still matches nothing, as the end of a sentence. */
+    static String remedy() {
+        return PlatformServer.hostHasServer()
+                ? AgentSettings.PATTERN_REMEDY
+                : "turn on JMX in the product, which has not created an MBean server. Some need -Dcom.sun.management.jmxremote for that.";
+    }
+
     @Override
     public String name() {
         return "jmx-patterns";
@@ -49,16 +57,17 @@ final class UnmatchedPatterns implements MetricsSource {
     }
 
     private void lookUp(String pattern) {
-        if (JmxCheck.of(PlatformServer.view(), pattern).check().status() == HealthStatus.HEALTHY) {
+        HealthResult result = JmxCheck.of(PlatformServer.strictView(), pattern).check();
+        if (result.status() == HealthStatus.HEALTHY) {
             unmatched.remove(pattern);
             if (warned) {
                 Agent.LOG.info("metrics: an MBean now matches {}", pattern);
             }
-        } else if (!warned) {
+        } else if (!warned && result.action().isEmpty()) { // With an action it is a refusal, which the metrics log.
             Agent.LOG.warn(
                     "metrics: no MBean matches {} yet. If one should exist by now, {}",
                     pattern,
-                    AgentSettings.PATTERN_REMEDY);
+                    remedy());
         }
     }
 }
