@@ -149,9 +149,7 @@ public final class JmxBean {
                 }
                 together = others.toArray(new String[0]);
                 absent++;
-                // This is how an MBean says that it has no such number, as the memory pools of the JDK do for
-                // thresholds.
-                if (!(e.getCause() instanceof UnsupportedOperationException)) {
+                if (!meansNoValue(e)) {
                     numbers.lose(attribute, e);
                 }
             }
@@ -162,6 +160,15 @@ public final class JmxBean {
         returnsOthers = values.size() + absent > attributes.length;
         values.forEach(numbers::add);
         return numbers.end();
+    }
+
+    /**
+     * A getter of a primitive type cannot return null. The JDK's memory pools say that they have no thresholds with the first
+     * exception. Tomcat's socket options that nobody has set throw the second, when their field is unboxed.
+     */
+    private static boolean meansNoValue(Exception failure) {
+        return failure.getCause() instanceof UnsupportedOperationException
+                || failure.getCause() instanceof NullPointerException;
     }
 
     private void refresh(MBeanServer server) throws JMException {
