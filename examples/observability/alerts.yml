@@ -37,7 +37,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} runs, but takes no traffic'
+          summary: '{{ $labels.instance }} runs, but is not ready'
           description: 'It has not been ready for 15 minutes. GET /ready?verbose on this node says why, and what to do.'
           runbook: docs/troubleshooting.md#datanodenotready
 

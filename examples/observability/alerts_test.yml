@@ -194,7 +194,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'critical'}
             exp_annotations:
-              summary: 'n1:8080 runs, but takes no traffic'
+              summary: 'n1:8080 runs, but is not ready'
               description: 'It has not been ready for 15 minutes. GET /ready?verbose on this node says why, and what to do.'
               runbook: 'docs/troubleshooting.md#datanodenotready'
   # The only pod is Pending for 25 hours. Then it gets an address, but never answers.
@@ -230,7 +230,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'critical'}
             exp_annotations:
-              summary: 'n1:8080 runs, but takes no traffic'
+              summary: 'n1:8080 runs, but is not ready'
               description: 'It has not been ready for 15 minutes. GET /ready?verbose on this node says why, and what to do.'
               runbook: 'docs/troubleshooting.md#datanodenotready'
   # Three shards are affected. On another node they come back.

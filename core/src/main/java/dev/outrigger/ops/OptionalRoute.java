@@ -26,10 +26,11 @@ public enum OptionalRoute {
             false),
 
     /**
-     * {@code POST /admin/maintenance}: takes this node out of traffic, until {@code DELETE} puts it back or the process ends. {@code GET}
-     * tells the state. The node gets the gate {@code maintenance}, which affects neither liveness nor {@code /startup}.
+     * {@code POST /admin/maintenance}: marks this node as not ready, until a {@code DELETE} or the end of the process. Clients that do
+     * not follow the probes are not affected. {@code GET} tells the state.
+     * The node gets the gate {@code maintenance}, which affects neither liveness nor {@code /startup}.
      */
-    ADMIN_MAINTENANCE(Method.POST, "/admin/maintenance", "Takes this node out of traffic for maintenance", false);
+    ADMIN_MAINTENANCE(Method.POST, "/admin/maintenance", "Marks this node as not ready, for a maintenance", false);
 
     private final Method method;
     private final String path;

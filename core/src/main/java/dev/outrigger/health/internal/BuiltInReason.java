@@ -15,19 +15,19 @@ public enum BuiltInReason {
 
     DRAINING(
             "draining",
-            "The node is shutting down or leaving its cluster. It takes no new traffic until it is restarted.",
+            "The node is shutting down or leaving its cluster. It is not ready until it is restarted.",
             "`lifecycle` in `/api/v1/status`. The `outrigger.audit` log shows who told the node to leave.",
             "If the node was not meant to stop, restart it."),
 
     GATE(
             "gate:NAME",
-            "The node must finish some work, such as a recovery, before it takes traffic.",
+            "The node must finish some work, such as a recovery, before it is ready.",
             "the message and `progress` in `/ready`.",
             "Wait until the work is done. If there is no progress, look for the cause in the node's log."),
 
     PAUSE(
             "pause:ID",
-            "A liveness check fails during or right after a pause for a backup or restore. The node stays live for now, but takes no traffic.",
+            "A liveness check fails during or right after a pause for a backup or restore. The node stays live for now, but is not ready.",
             "`/api/v1/jobs/ID`, and at the `outrigger.backup` log. For a restore in a cluster, ID is the id of the restore.",
             "Wait, since a restart would interrupt the job. If the check does not recover, the liveness probe fails at the latest when liveness-grace ends."),
 
@@ -51,7 +51,7 @@ public enum BuiltInReason {
 
     MAINTENANCE(
             "gate:maintenance",
-            "An operator has taken the node out of traffic. The message is the reason that they gave.",
+            "An operator has marked the node as not ready. Clients that connect directly are not affected. The message is the operator's reason.",
             "the `outrigger.audit` log, which shows who did it.",
             "When the work is done, end the maintenance on the status page of the node, or send DELETE to its maintenance route."),
 
@@ -189,7 +189,7 @@ public enum BuiltInReason {
 
     LEAVE_FAILED(
             "leave_failed",
-            "The node failed to leave its cluster. It takes no traffic, but may still be a member.",
+            "The node failed to leave its cluster. It is not ready, but may still be a member.",
             "the `outrigger.cluster` log, and at `/cluster/members` on another member.",
             "Fix the error shown in the log, and send POST /cluster/leave again. To keep the node in the cluster, restart it.");
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code /admin/maintenance}: POST with {@code {"reason":"new disk"}} takes the node out of traffic, DELETE puts it back, and GET
+ * Serves {@code /admin/maintenance}: POST with {@code {"reason":"new disk"}} marks the node as not ready, DELETE ends that, and GET
  * changes nothing. Each responds with what the probes show:
  *
  * <pre>
@@ -43,7 +43,8 @@ public final class MaintenanceRoutes {
             .field("not_ready_reasons", JsonSchema.listOf(JsonSchema.string()))
             .named("Maintenance");
 
-    private static final Operation BEGIN = operation("The node is in maintenance, and the probes show it.")
+    private static final Operation BEGIN = operation(
+                    "The node is in maintenance, and the probes show it. Clients that connect directly are not affected.")
             .requestBody(JsonSchema.object().field("reason", JsonSchema.string().length(1, MAX_REASON_LENGTH)))
             .error(400, "The body is malformed, or the reason is missing, blank, too long or not one line of text.")
             .error(503, "The node drains, or the probes do not show the change yet.");

@@ -1,4 +1,4 @@
-// Takes this node out of traffic for maintenance, and puts it back.
+// Begins and ends the maintenance of this node.
 
 import { send } from './api.js';
 import { h, printable } from './dom.js';
@@ -24,9 +24,9 @@ export function maintenance(status) {
 /** @param {string} node */
 function begin(node) {
     const reason = /** @type {HTMLInputElement} */ (h('input', { id: 'maintenance-reason', autocomplete: 'off', required: true }));
-    ask(`Take ${node} out of traffic?`, 'Begin maintenance', () => send('POST', PATH, { reason: reason.value }), [
+    ask(`Mark ${node} as not ready?`, 'Begin maintenance', () => send('POST', PATH, { reason: reason.value }), [
         h('p', {}, 'The node keeps running, but is not ready until you end the maintenance or it restarts. '
-            + 'Load balancers stop sending it traffic, even if it is their last node. Clients that connect directly are not affected.'),
+            + 'Load balancers that probe it stop sending it traffic, even if it is their last node. Clients that connect directly are not affected.'),
         h('label', { for: reason.id }, 'Reason, which other operators will read'),
         reason,
     ]);
@@ -34,7 +34,7 @@ function begin(node) {
 
 /** @param {string} node */
 function end(node) {
-    ask(`Put ${node} back into traffic?`, 'End maintenance', () => send('DELETE', PATH), [
+    ask(`End the maintenance of ${node}?`, 'End maintenance', () => send('DELETE', PATH), [
         h('p', {}, 'The node is ready again at once, unless it has another problem.'),
     ]);
 }

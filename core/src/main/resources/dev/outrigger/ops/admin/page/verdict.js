@@ -14,8 +14,11 @@ const VERDICTS = {
 
 const NOT_READY = ['bad', 'Not ready'];
 const MAINTENANCE = ['warn', 'In maintenance'];
-const NO_REQUESTS = 'This node takes no traffic';
-const REQUESTS = 'This node takes traffic';
+
+// The sidecar only answers probes. It stops no client, and those of a product such as Kafka never ask it.
+const IN_MAINTENANCE = 'The probes tell load balancers to avoid this node. Clients that connect directly are not affected';
+const UNREADY = 'This node is not ready for traffic';
+const READY = 'This node is ready for traffic';
 
 /** While a node starts or ends, its health says little. */
 const STAGES = { starting: ['unknown', 'Starting'], draining: ['warn', 'Shutting down'], leave_failed: ['bad', 'Not ready'] };
@@ -35,16 +38,17 @@ export function verdict({ status, ready }) {
         const notReady = status.maintenance && status.health === 'healthy' ? MAINTENANCE : NOT_READY;
         const [tone, title] = STAGES[status.lifecycle] ?? (status.ready || status.health === 'error' ? VERDICTS[status.health] : notReady);
         const { headline } = status;
-        const traffic = status.maintenance && title !== MAINTENANCE[1] ? 'This node is in maintenance, and takes no traffic'
-            : !status.ready ? NO_REQUESTS : status.health === 'healthy' && !headline ? '' : REQUESTS;
-        const reason = [traffic, consequence(status)].filter(Boolean).join('. ');
+        const maintenance = status.maintenance && title !== MAINTENANCE[1] && 'This node is in maintenance';
+        const traffic = status.maintenance ? IN_MAINTENANCE
+            : !status.ready ? UNREADY : status.health === 'healthy' && !headline ? '' : READY;
+        const reason = [maintenance, traffic, consequence(status)].filter(Boolean).join('. ');
         return headline && tone === 'good'
             ? { tone: 'warn', title: headline, reason: `All checks pass. ${reason}` }
             : { tone, title: [title, headline].filter(Boolean).join('. '), reason };
     }
     return ready.ok
-        ? { tone: 'good', title: 'Ready', reason: REQUESTS }
-        : { tone: 'bad', title: 'Not ready', reason: NO_REQUESTS };
+        ? { tone: 'good', title: 'Ready', reason: READY }
+        : { tone: 'bad', title: 'Not ready', reason: UNREADY };
 }
 
 /** Leaves out of the message what the list of problems says too: "n3 does not answer; 4 shards have lost a replica". */

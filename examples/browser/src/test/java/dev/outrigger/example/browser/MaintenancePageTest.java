@@ -45,6 +45,7 @@ class MaintenancePageTest {
             click(browser, "Begin maintenance");
 
             browser.await(() -> browser.text("#verdict h1").equals("In maintenance"));
+            assertThat(browser.text("#verdict p")).contains("Clients that connect directly are not affected");
             assertThat(sidecar.isReady()).isFalse();
             assertThat(browser.text("#facts")).contains("Safe to restart?\nUnknown");
             browser.lookAt("maintenance");

@@ -76,7 +76,7 @@ class NodePageTest {
         assumeTrue(mounted, "not root");
         Path ballast = data.resolve("ballast");
         fill(ballast);
-        assertFirstScreen("full-disk", "takes no traffic", "kv-node", "disk", "Free space");
+        assertFirstScreen("full-disk", "is not ready for traffic", "kv-node", "disk", "Free space");
         Files.delete(ballast);
 
         awaitGreen();
@@ -139,7 +139,7 @@ class NodePageTest {
         await().until(() -> node.get("/api/v1/status").body().contains("\"Not well: backup-latest\""));
         browser.open(node.opsPort());
         assertFirstScreen(
-                "failed-backup", "takes traffic", "backup-latest", "the backup of 20", " failed: ", "Repair the cause");
+                "failed-backup", "is ready for traffic", "backup-latest", "the backup of 20", " failed: ", "Repair the cause");
         browser.await(() -> browser.text("#facts").contains("The latest backup (just now) failed: "));
 
         browser.click("Backups");
