@@ -406,7 +406,7 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Enables an optional route.
      *
-     * <p>Default: all of them answer 404, because they change the cluster, take the node out of traffic, or show
+     * <p>Default: all of them answer 404, because they change the cluster, mark the node as not ready, or show
      * internals of the process.
      *
      * <p>{@link #start()} throws an {@link IllegalArgumentException} if the route
