@@ -65,7 +65,7 @@ final class AgentSettings {
         }
         Map<String, String> preset =
                 settings.read("preset", Presets.EXPECTED, AgentSettings::preset).orElse(Map.of());
-        settings = settings.withFallback(Settings.of(preset, NAMES)).withFallback(Settings.of(DEFAULTS));
+        settings = settings.withFallback(Settings.of(PresetChecks.beside(settings, preset), NAMES)).withFallback(Settings.of(DEFAULTS));
         validate(settings);
         return settings;
     }
