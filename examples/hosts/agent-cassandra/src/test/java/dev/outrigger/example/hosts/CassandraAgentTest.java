@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class CassandraAgentTest {
@@ -66,6 +68,17 @@ final class CassandraAgentTest {
         node.runTool(setup.nodetool("drain"));
         node.awaitUnreadyBy("clients");
         awaitReported(node, "DRAINED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Dcassandra.join_ring=false", "-Dcassandra.write_survey=true"})
+    void aNodeThatServesClientsOutsideTheRingIsDegradedUntilItJoins(String option) {
+        AgentNode node = processes.start("cassandra", server.with(option));
+        node.awaitReady();
+        node.staysReadyUntilDegradedBy("ring");
+
+        node.runTool(setup.nodetool("join"));
+        node.awaitHealthy();
     }
 
     @Test

@@ -63,14 +63,14 @@ final class CombinedKafkaTest {
     }
 
     @Test
-    void aFailedLogDirectoryOnlyDegrades() throws Exception {
+    void aFailedLogDirectoryAndItsPartitionWithoutALeaderOnlyDegrade() throws Exception {
         AgentNode node = processes.start("kafka", server);
         node.awaitHealthy();
 
         Files.move(setup.logDirectory(0, 1), directory.resolve("lost"));
         Files.createFile(setup.logDirectory(0, 1));
         setup.createTopic(0, "on-both-disks", Map.of(0, List.of(0), 1, List.of(0)));
-        node.staysReadyUntilDegradedBy("log-directories");
+        node.staysReadyUntilDegradedBy("log-directories", "partitions");
     }
 
     @Test

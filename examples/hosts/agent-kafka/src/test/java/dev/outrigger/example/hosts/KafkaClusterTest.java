@@ -70,6 +70,17 @@ final class KafkaClusterTest {
     }
 
     @Test
+    void aControllerWithoutAVoteIsDegraded() throws Exception {
+        KafkaSetup setup = new KafkaSetup(directory, 2);
+        AgentNode voter = processes.start("kafka-controller", setup.formatDynamicController(0));
+        AgentNode observer = processes.start("kafka-controller", setup.formatDynamicController(1));
+
+        voter.awaitHealthy();
+        observer.awaitReady();
+        observer.staysReadyUntilDegradedBy("voter");
+    }
+
+    @Test
     void aControllerIsReadyWithoutAQuorumAndHealthyWithOne() throws Exception {
         KafkaSetup setup = new KafkaSetup(directory, 3);
         AgentNode first = processes.start("kafka-controller", setup.format(0, "controller"));

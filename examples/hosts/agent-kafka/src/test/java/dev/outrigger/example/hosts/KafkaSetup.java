@@ -36,25 +36,36 @@ final class KafkaSetup {
 
     /** Formats the directories of a node, and returns its server. */
     Product format(int id, String roles) throws IOException {
+        String voters = IntStream.range(0, controllerPorts.size())
+                .mapToObj(voter -> voter + "@127.0.0.1:" + controllerPort(voter))
+                .collect(joining(","));
+        return format(id, roles, "controller.quorum.voters=" + voters, List.of());
+    }
+
+    /** Formats a controller of a dynamic quorum, in which only the first one has a vote. */
+    Product formatDynamicController(int id) throws IOException {
+        String quorum = "controller.quorum.bootstrap.servers=127.0.0.1:" + controllerPort(0);
+        return format(id, "controller", quorum, List.of(id == 0 ? "--standalone" : "--no-initial-controllers"));
+    }
+
+    private Product format(int id, String roles, String quorum, List<String> options) throws IOException {
         String listeners = Stream.of(roles.split(","))
                 .map(role -> role.equals("broker")
                         ? "PLAINTEXT://" + address(id)
                         : "CONTROLLER://127.0.0.1:" + controllerPort(id))
-                .collect(joining(","));
-        String voters = IntStream.range(0, controllerPorts.size())
-                .mapToObj(voter -> voter + "@127.0.0.1:" + controllerPort(voter))
                 .collect(joining(","));
         Path file = Files.writeString(directory.resolve(id + ".properties"), """
                 node.id=%s
                 process.roles=%s
                 listeners=%s
                 controller.listener.names=CONTROLLER
-                controller.quorum.voters=%s
+                %s
                 log.dirs=%s,%s
                 """.formatted(
-                        id, roles, listeners, voters, logDirectory(id, 0), logDirectory(id, 1)));
-        Product.of("kafka.tools.StorageTool", "format", "--cluster-id", CLUSTER_ID, "--config", file.toString())
-                .run();
+                        id, roles, listeners, quorum, logDirectory(id, 0), logDirectory(id, 1)));
+        Stream<String> tool =
+                Stream.of("kafka.tools.StorageTool", "format", "--cluster-id", CLUSTER_ID, "--config", file.toString());
+        new Product(Stream.concat(tool, options.stream()).toList()).run();
         return Product.of("-Dlog4j2.level=INFO", "kafka.Kafka", file.toString());
     }
 

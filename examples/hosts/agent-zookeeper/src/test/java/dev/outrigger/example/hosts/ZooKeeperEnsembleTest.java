@@ -2,6 +2,7 @@ package dev.outrigger.example.hosts;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.hosts.agent.AgentNode;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +76,20 @@ final class ZooKeeperEnsembleTest {
         await().during(Duration.ofSeconds(3))
                 .until(() -> Http.get(leader.port(), "/ready").statusCode() == 503);
         observer.awaitUnreadyBy("serving");
+    }
+
+    @Test
+    void aLeaderThatRefusesClientsIsDegraded() throws Exception {
+        configure("participant", "participant");
+        AgentNode follower = start(0, "-Dzookeeper.leaderServes=no");
+        // With equal data, the higher id wins the election.
+        AgentNode leader = start(1, "-Dzookeeper.leaderServes=no");
+
+        follower.awaitHealthy();
+        servers.get(0).write();
+        leader.awaitReady();
+        leader.staysReadyUntilDegradedBy("clients");
+        assertThatThrownBy(servers.get(1)::write).isInstanceOf(ConnectionLossException.class);
     }
 
     private void configure(String... roles) throws IOException {
