@@ -25,6 +25,9 @@ final class ConfiguredChecks {
     private static final CheckOptions OPTIONS =
             CheckOptions.readiness().interval(Duration.ofSeconds(1)).timeout(Duration.ofSeconds(5));
 
+    /** No traffic depends on a check that only degrades, and some are costly: Kafka visits all its partitions for one. */
+    private static final Duration DEGRADED_INTERVAL = Duration.ofSeconds(2);
+
     private static final String PREFIX = "check-";
     private static final String COMPARISONS =
             "values such as 3 or NORMAL, separated by commas; != and such values; or one of > >= < <= and a number";
@@ -65,7 +68,7 @@ final class ConfiguredChecks {
         HealthCheck required = () -> run(exists, check, action);
         sidecar.check(
                 name,
-                effect.equals("degraded") ? options.nonCritical() : options,
+                effect.equals("degraded") ? options.nonCritical().interval(DEGRADED_INTERVAL) : options,
                 isOptional(settings, prefix) ? passingWhileMissing(exists, required) : required);
     }
 
