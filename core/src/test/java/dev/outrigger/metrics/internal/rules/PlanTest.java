@@ -217,12 +217,12 @@ class PlanTest {
 
     @Test
     void anHonestRuleMatchesALongText() {
-        String text = "a=b, c: d".repeat(20_000);
+        String text = ("key=" + "x".repeat(90) + ": y, ").repeat(2_000);
         Plan plan = plan(
                 rule("(.+)=(.+), (.+)=(.+), (.+)=(.+)><>(.+):", "never").value("1"),
                 rule("shop<type=(.+), (.+)=(.+)><>Count: (.+)", "x").value("1"));
 
-        assertThat(sample(plan, text.substring(0, 2_000))).isEqualTo("x{} 1.0");
+        assertThat(sample(plan, text.substring(0, 5_000))).isEqualTo("x{} 1.0");
         assertThat(sample(plan(rule("shop<.*><>(.+): (.+)", "x").value("1")), text)).isEqualTo("x{} 1.0");
     }
 

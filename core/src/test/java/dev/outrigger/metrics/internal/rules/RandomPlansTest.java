@@ -53,7 +53,8 @@ class RandomPlansTest {
 
     private static void compare(RuleSet rules, Plan plan, Object value) {
         Outcome outcome = plan.apply(value);
-        if (outcome instanceof Outcome.Lost lost && lost.cause().contains("backtracks")) {
+        if (outcome.toString().contains("backtracks") || outcome.toString().contains("too costly")) {
+            // The naive match might never end.
             return;
         }
         String actual = outcome.rule() + " "
