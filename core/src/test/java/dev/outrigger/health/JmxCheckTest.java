@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -53,6 +54,24 @@ class JmxCheckTest {
 
         assertThat(check.is("Value", "NORMAL", "LEAVING").check())
                 .isEqualTo(HealthResult.unhealthy("Value of db:type=State is 'JOINING' (expected: NORMAL or LEAVING)"));
+    }
+
+    @Test
+    void aRefusalOfTheServerHasItsOwnMessageAndAction() throws JMException {
+        register("db:type=State", () -> 1);
+        MBeanServer guarded = (MBeanServer)
+                Proxy.newProxyInstance(null, new Class<?>[] {MBeanServer.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("getAttribute")) {
+                        throw new SecurityException("no user");
+                    }
+                    return method.invoke(server, arguments);
+                });
+
+        HealthResult result = JmxCheck.of(guarded, "db:*").is("Value", 1).check();
+
+        assertThat(result.message())
+                .hasValue("the MBean server refuses to read Value of db:type=State: java.lang.SecurityException: no user");
+        assertThat(result.action().orElseThrow()).startsWith("Let callers without a user read");
     }
 
     static Stream<Arguments> values() {

@@ -49,8 +49,8 @@ final class PlatformServer extends ReadOnlyServer {
     }
 
     /**
-     * Returns the server for metrics. It can list names, and read descriptions and attributes. If the host refuses to list its MBeans, it logs that
-     * once and still has those of the JVM.
+     * Returns the server for metrics. It can list names, and read descriptions and attributes. It logs the first refusal of the host,
+     * and still lists the MBeans of the JVM if the host refuses to list its own.
      */
     static MBeanServer view() {
         return VIEW;
@@ -96,12 +96,8 @@ final class PlatformServer extends ReadOnlyServer {
             } catch (SecurityException e) {
                 if (strict && ofJvm.isEmpty()) {
                     throw e;
-                } else if (!strict && !refusalLogged.getAndSet(true)) {
-                    Agent.LOG.warn(
-                            "metrics: the product refuses to list its MBeans, so only those of the JVM are served. "
-                                    + "Let callers without a user list and read them, since the agent does not log in: {}",
-                            e.toString());
                 }
+                logRefusal("list its MBeans", e);
             }
         }
         names.remove(FLIGHT_RECORDER);
@@ -147,7 +143,12 @@ final class PlatformServer extends ReadOnlyServer {
     @Override
     public Object getAttribute(ObjectName name, String attribute)
             throws MBeanException, AttributeNotFoundException, InstanceNotFoundException, ReflectionException {
-        return serverOf(name).getAttribute(name, attribute);
+        try {
+            return serverOf(name).getAttribute(name, attribute);
+        } catch (SecurityException e) {
+            logRefusal("read " + attribute + " of " + name, e);
+            throw e;
+        }
     }
 
     @Override
@@ -159,6 +160,17 @@ final class PlatformServer extends ReadOnlyServer {
     @Override
     public ClassLoader getClassLoaderFor(ObjectName name) throws InstanceNotFoundException {
         return serverOf(name).getClassLoaderFor(name);
+    }
+
+    /** A check has the refusal in its own message. */
+    private void logRefusal(String attempt, SecurityException refusal) {
+        if (!strict && !refusalLogged.getAndSet(true)) {
+            Agent.LOG.warn(
+                    "metrics: the product refuses to let the agent {} ({}). The metrics of all refused MBeans are missing. "
+                            + "Let callers without a user read them, since the agent does not log in",
+                    attempt,
+                    refusal.toString());
+        }
     }
 
     /** Returns the server that has an MBean, or else any, which then says that it has none. */
