@@ -149,6 +149,9 @@ public final class JmxBean {
                 }
                 together = others.toArray(new String[0]);
                 absent++;
+                if (e instanceof SecurityException) { // Of the server. If it refuses all attributes, that is one loss.
+                    fault = e;
+                }
                 if (!meansNoValue(e)) {
                     numbers.lose(attribute, e);
                 }

@@ -219,12 +219,18 @@ final class RuleAttributes {
 
     private List<Value> askOneByOne(MBeanServer server) {
         List<Value> values = new ArrayList<>(asked.length);
+        SecurityException refusal = null;
         for (Slot slot : asked) {
             try {
                 values.add(new Value(slot, server.getAttribute(bean, slot.name())));
+            } catch (SecurityException e) { // Not of a getter, whose exceptions the server wraps.
+                refusal = e;
             } catch (JMException | RuntimeException e) {
                 // No error, as in jmx_exporter: many products have getters that always throw.
             }
+        }
+        if (refusal != null && values.isEmpty()) {
+            throw refusal;
         }
         return values;
     }
