@@ -58,8 +58,7 @@ public final class JmxSource implements MetricsSource {
     /** Half of Prometheus' default timeout, so that a source that wraps this one still returns in time. */
     private static final Duration OWN_TIMEOUT = Duration.ofSeconds(5);
 
-    final SourceCalls<?> calls;
-
+    private final SourceCalls<?> calls;
     private final Supplier<MBeanServer> server;
     private final JmxSelection selection;
     private final @Nullable Supplier<JmxRules> rules;
@@ -181,5 +180,9 @@ public final class JmxSource implements MetricsSource {
     @Override
     public List<MetricFamily> collect() throws InterruptedException {
         return calls.collectWithin(OWN_TIMEOUT);
+    }
+
+    SourceCalls<?> calls() {
+        return calls;
     }
 }

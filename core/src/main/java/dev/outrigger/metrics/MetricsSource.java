@@ -51,7 +51,7 @@ public interface MetricsSource {
         if (source instanceof NamedSource named) {
             return named.calls();
         } else if (source instanceof JmxSource jmx) {
-            return jmx.calls;
+            return jmx.calls();
         } else if (source instanceof SimpleclientSource simpleclient) {
             return simpleclient.calls;
         }

@@ -62,6 +62,14 @@ public final class Plan {
         return number;
     }
 
+    /** Returns false if all values of the class of this one give the same series, or all give none. */
+    public boolean dependsOn(Object value) {
+        if (value instanceof Number given && NumberText.isPlain(given)) {
+            return forNumbers() instanceof Decision.Open;
+        }
+        return !(value instanceof String) || rules.setsValues();
+    }
+
     Decision forNumbers() {
         if (forNumbers == null) {
             forNumbers = Decision.of(rules, leaf);

@@ -13,6 +13,7 @@ public final class RuleSet {
     final Pool pool = new Pool();
 
     private final List<Rule> rules;
+    private final boolean setsValues;
     private final Naming naming;
     private final Selection selection;
     private final List<Customizer> customizers;
@@ -21,6 +22,7 @@ public final class RuleSet {
         this.rules = IntStream.range(0, rules.size())
                 .mapToObj(i -> new Rule(i, rules.get(i)))
                 .toList();
+        this.setsValues = this.rules.stream().anyMatch(rule -> rule.value != null);
         this.naming = naming;
         this.selection = selection;
         this.customizers = List.copyOf(customizers);
@@ -28,6 +30,11 @@ public final class RuleSet {
 
     public List<Rule> rules() {
         return rules;
+    }
+
+    /** Returns whether any rule can make a sample of a string. */
+    boolean setsValues() {
+        return setsValues;
     }
 
     public Naming naming() {
