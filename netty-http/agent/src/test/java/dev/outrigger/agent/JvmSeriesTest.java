@@ -33,7 +33,7 @@ class JvmSeriesTest {
 
     private static OpsSidecar serve(MetricsSource source) {
         return OpsSidecar.builder("node")
-                .address("127.0.0.1", 0)
+                .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
                 .metrics(source)
                 .start();
