@@ -205,6 +205,14 @@ class PlanTest {
     }
 
     @Test
+    void aPatternThatCannotMatchIsNotRun() {
+        JmxRule.Builder absentText = rule("(.*a){12}Percentile", "x").value("1");
+        JmxRule.Builder wrongOrder = rule("(.*a){12}shop", "x").value("1");
+
+        assertThat(sample(plan(absentText, wrongOrder, rule("Count", "y").value("2")), LONG_TEXT)).isEqualTo("y{} 2.0");
+    }
+
+    @Test
     void aPatternThatOverflowsTheStackLosesTheSample() {
         assertThat(loss(rule("Count: (a|bc)*", "x").value("1"), "a".repeat(200_000))).contains("stack");
     }
