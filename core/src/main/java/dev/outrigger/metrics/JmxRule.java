@@ -3,6 +3,7 @@ package dev.outrigger.metrics;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.metrics.internal.rules.Rule;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,14 @@ public final class JmxRule {
     /** Returns a builder. Without further settings, its rule matches everything and gives the default names. */
     public static Builder builder() {
         return new Builder();
+    }
+
+    /**
+     * Returns a message for each template that is malformed or names a missing group. Such a rule is accepted, as by
+     * jmx_exporter, but it loses the samples that it matches.
+     */
+    public List<String> warnings() {
+        return Rule.faults(fields);
     }
 
     /** Collects the fields of a rule. Not thread-safe. */

@@ -74,6 +74,15 @@ public final class Rule {
         }
     }
 
+    /** Returns what is wrong with the templates of a rule. */
+    public static List<String> faults(Fields fields) {
+        Rule rule = new Rule(0, fields);
+        return Stream.concat(Stream.ofNullable(rule.value), rule.seriesTemplates.stream())
+                .flatMap(template -> Stream.ofNullable(template.fault))
+                .distinct()
+                .toList();
+    }
+
     /** Returns the position in {@link RuleSet#rules()}. */
     public int index() {
         return index;

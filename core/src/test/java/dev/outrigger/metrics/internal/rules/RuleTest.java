@@ -178,6 +178,15 @@ class RuleTest {
     }
 
     @Test
+    void aRuleWarnsOfItsMissingGroupsBeforeItIsUsed() {
+        assertThat(rule("(a)<", "x_$1").label("b", "$2").value("$3").build().warnings())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("$3"),
+                        second -> assertThat(second).contains("$2"));
+        assertThat(rule("(?<a>a)<", "x_${a}_$10").build().warnings()).isEmpty();
+    }
+
+    @Test
     void exclusionWinsAndOneIncludedAttributeHidesAllOthers() throws Exception {
         Selection selection = RuleSets.of(JmxRules.builder()
                         .includeObjectNames("a:*")
