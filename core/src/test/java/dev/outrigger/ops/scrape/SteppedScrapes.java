@@ -143,6 +143,11 @@ final class SteppedScrapes implements LaneExecutor {
     }
 
     @Override
+    public boolean isClosed() {
+        return closed;
+    }
+
+    @Override
     public void addSpareThread() {
         spareThreads++;
     }
