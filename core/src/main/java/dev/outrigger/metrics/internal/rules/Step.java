@@ -175,7 +175,9 @@ sealed interface Step {
 
         @Override
         public BitSet after(BitSet from, Walk walk) {
-            walk.peeked |= body.after(from.get(0, walk.inNumber), walk).get(walk.inNumber);
+            if (body.after(from.get(0, walk.inNumber), walk).get(walk.inNumber)) {
+                walk.peeked = true;
+            }
             return from;
         }
     }

@@ -82,6 +82,14 @@ class PlanTest {
     }
 
     @Test
+    void aLookaheadWithinALookaheadSeesTheValue() {
+        Plan plan = plan(rule(": (?=(?!-))", "x"));
+
+        assertThat(sample(plan, 1)).isEqualTo("x{} 1.0");
+        assertThat(sample(plan, -1)).isEqualTo("dropped");
+    }
+
+    @Test
     void aGreedyGroupTakesTheValueIntoALabel() {
         Plan plan = plan(rule("<>(.+)", "x").label("a", "$1"));
 
