@@ -13,9 +13,11 @@ import java.net.ServerSocket;
 import java.net.SocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /** Runs the sidecar until the process ends. */
@@ -25,11 +27,16 @@ final class Agent {
 
     private static final long LAST_LINE_MILLIS = 200;
 
+    /** Long enough for the previous process to end. A tool that waited for longer would take the port when the server restarts. */
+    private static final Duration PATIENCE_OF_EXPORTER = Duration.ofMinutes(1);
+
     private final Settings settings;
+    private final boolean exporterArgument;
     private final CompletableFuture<OpsSidecar> sidecar = new CompletableFuture<>();
 
-    private Agent(Settings settings) {
+    Agent(Settings settings, boolean exporterArgument) {
         this.settings = settings;
+        this.exporterArgument = exporterArgument;
     }
 
     /** Checks the settings, and throws if one is wrong. The sidecar then starts beside the host, as soon as its port is free. */
@@ -39,7 +46,7 @@ final class Agent {
                     "module java.management: missing (expected: in this runtime, or in --add-modules)");
         }
         configureNetty();
-        new Agent(AgentSettings.read(arguments, System.getenv())).start();
+        new Agent(AgentSettings.read(arguments, System.getenv()), arguments.areOfExporter()).start();
     }
 
     /** The build renames these properties together with Netty, so they do not reach the Netty of the host. */
@@ -55,7 +62,8 @@ final class Agent {
     }
 
     private void start() {
-        OpsSidecarBuilder builder = ConfiguredSidecar.builder(settings);
+        Optional<ConfiguredExporter> exporter = ConfiguredSidecar.exporter(settings, exporterArgument, System.getenv());
+        OpsSidecarBuilder builder = ConfiguredSidecar.builder(settings, exporter);
         InetSocketAddress address = ConfiguredSidecar.address(settings);
         Optional<String> bindError = bindError(address);
         if (bindError.isPresent() && !bindError.equals(errorOfPortInUse(address.getAddress()))) {
@@ -65,10 +73,11 @@ final class Agent {
                             + bindError.get());
         }
         // Only a start finds a bad certificate. All other settings are checked by now, so the host need not wait.
-        if (settings.value(Setting.CERTIFICATE_FILE).isPresent()) {
+        if (settings.value(Setting.CERTIFICATE_FILE).isPresent()
+                || (exporter.isPresent() && exporter.get().hasTls())) {
             startUnlessPortInUse(builder);
         }
-        daemon("outrigger-agent-start", () -> startWhenFree(builder, address)).start();
+        daemon("outrigger-agent-start", () -> startWhenFree(builder, address, System::nanoTime)).start();
         // No close(): the hooks of the host run at the same time, and it must be seen as live until they end.
         Runtime.getRuntime().addShutdownHook(daemon("outrigger-agent-drain", () -> sidecar.thenAccept(Agent::drain)));
         if (settings.value(Setting.DRAIN_SECONDS).isPresent()) {
@@ -120,7 +129,9 @@ final class Agent {
         }
     }
 
-    private void startWhenFree(OpsSidecarBuilder builder, InetSocketAddress address) {
+    /** Returns when the sidecar runs, or when the agent has given up. */
+    void startWhenFree(OpsSidecarBuilder builder, InetSocketAddress address, LongSupplier nanos) {
+        long start = nanos.getAsLong();
         String logged = "";
         while (!sidecar.isDone()) {
             String obstacle = "Port " + address.getPort() + " of " + address.getHostString()
@@ -134,10 +145,14 @@ final class Agent {
             }
             if (sidecar.isDone()) {
                 return;
+            } else if (exporterArgument && nanos.getAsLong() - start >= PATIENCE_OF_EXPORTER.toNanos()) {
+                LOG.warn("{}. The agent has tried for a minute, and stays off until the process restarts", obstacle);
+                return;
             } else if (!obstacle.equals(logged)) {
                 LOG.warn(
-                        "{}. The process runs without probes and metrics, and the agent tries again each second",
-                        obstacle);
+                        "{}. The process runs without probes and metrics, and the agent tries again each second{}",
+                        obstacle,
+                        exporterArgument ? " for a minute" : "");
                 logged = obstacle;
             }
             try {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,6 +21,9 @@ final class AgentSettings {
             "main-class",
             "node-id",
             "maintenance",
+            "exporter-config",
+            "exporter-names",
+            "explain-rules",
             "mbeans",
             "extra-mbeans",
             "exclude-mbeans",
@@ -40,6 +44,8 @@ final class AgentSettings {
     /** Neither the products with presets nor jmx_exporter use this port. */
     private static final Map<String, String> DEFAULTS = Map.of("address", "127.0.0.1", "port", "9180");
 
+    private static final Map<String, String> DEFAULTS_OF_EXPORTER = Map.of("address", "0.0.0.0");
+
     private static final Pattern OF_BACKUPS = Pattern.compile("(backup|s3)-.*|allow-unconditional-store");
 
     /** For JMX such a space belongs to the key, so the pattern would match nothing. */
@@ -53,7 +59,8 @@ final class AgentSettings {
      * @throws IllegalArgumentException if one is unknown, or asks for what the agent does not have
      */
     static Settings read(Arguments arguments, Map<String, String> environment) {
-        Settings settings = of(arguments.all()).withFallback(Settings.fromEnvironment(environment, NAMES));
+        Map<String, String> variables = arguments.areOfExporter() ? withoutStrays(environment) : environment;
+        Settings settings = of(arguments.all()).withFallback(Settings.fromEnvironment(variables, NAMES));
         Optional<Path> file = settings.read("config", "a properties file", Path::of);
         if (file.isPresent()) {
             Settings ofFile = Settings.fromFile(file.get(), NAMES);
@@ -63,11 +70,51 @@ final class AgentSettings {
             refuse(ofFile, "config", "only in the option of the agent, or in the environment");
             settings = settings.withFallback(ofFile);
         }
+        warnOfSettingsWithoutEffect(settings);
+        if (arguments.areOfExporter()) {
+            settings = settings.withFallback(Settings.of(DEFAULTS_OF_EXPORTER));
+        }
         Map<String, String> preset =
                 settings.read("preset", Presets.EXPECTED, AgentSettings::preset).orElse(Map.of());
         settings = settings.withFallback(Settings.of(PresetChecks.beside(settings, preset), NAMES)).withFallback(Settings.of(DEFAULTS));
         validate(settings);
         return settings;
+    }
+
+    /** The exporter ignores these variables. They may be meant for a product that has the library in it. */
+    private static Map<String, String> withoutStrays(Map<String, String> environment) {
+        Map<String, String> kept = new TreeMap<>(environment);
+        kept.entrySet().removeIf(variable -> {
+            try {
+                return !variable.getKey().startsWith("OUTRIGGER_")
+                        || Settings.fromEnvironment(Map.of(variable.getKey(), variable.getValue()), NAMES).names().stream()
+                                .anyMatch(OF_BACKUPS.asMatchPredicate());
+            } catch (IllegalArgumentException e) {
+                Agent.LOG.warn("The agent ignores a variable. {}", e.getMessage());
+                return true;
+            }
+        });
+        return kept;
+    }
+
+    /** Call it without the preset, whose metrics a file of the exporter replaces as a matter of course. */
+    private static void warnOfSettingsWithoutEffect(Settings settings) {
+        boolean hasFile = exporterFile(settings).isPresent();
+        List<String> unused = hasFile
+                ? List.of("mbeans", "extra-mbeans", "exclude-mbeans", "exclude-attributes")
+                : List.of("exporter-names", "explain-rules");
+        String reason = hasFile ? ", since the file of jmx_exporter selects the metrics" : " without exporter-config";
+        unused.stream()
+                .filter(settings.names()::contains)
+                .forEach(name -> Agent.LOG.warn("{} has no effect{}", name, reason));
+    }
+
+    static Optional<Path> exporterFile(Settings settings) {
+        return settings.read("exporter-config", "a file of jmx_exporter", Path::of);
+    }
+
+    static boolean namesOf020(Settings settings) {
+        return choice(settings, "exporter-names", "1.x", "0.20").equals("0.20");
     }
 
     private static Settings of(Map<String, String> arguments) {

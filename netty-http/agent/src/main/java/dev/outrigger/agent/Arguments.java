@@ -5,19 +5,49 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The options behind the name of the jar: {@code name=value,…}. Faults are kept for later, since they must not end a tool. Runs on Java 8. */
+/**
+ * The options behind the name of the jar: {@code name=value,…}, or jmx_exporter's {@code [host:]port:file}. Faults are kept for later, since they
+ * must not end a tool. Runs on Java 8.
+ */
 final class Arguments {
 
     static final String COMMA_REMEDY =
             "a value with a comma goes into the file named by config=, or into the environment";
 
+    /** It has a colon before any {@code =} or comma, which no name of a setting has. So the file's name may have both. */
+    private static final Pattern OF_EXPORTER =
+            Pattern.compile("(?s)(?:(?:([\\w.-]+)|\\[([^\\]=,]+)\\]):)?(\\d{1,5}):(.+)");
+
+    private final boolean ofExporter;
     private final Map<String, String> values = new LinkedHashMap<>();
     private final List<String> faults = new ArrayList<>();
 
     Arguments(String text) {
         // Quotes within a variable such as KAFKA_OPTS reach the JVM.
-        for (String option : unquoted(text).split(",")) {
+        String options = unquoted(text);
+        Matcher exporter = OF_EXPORTER.matcher(options);
+        ofExporter = exporter.matches();
+        if (ofExporter) {
+            String host = exporter.group(1) == null ? exporter.group(2) : exporter.group(1);
+            if (host != null) {
+                values.put("address", host);
+            }
+            values.put("port", exporter.group(3));
+            values.put("exporter-config", exporter.group(4));
+            return;
+        }
+        if (options.matches("(?s)[^=,]*:.*|\\d+|[^=,]*\\.(ya?ml|json)")) {
+            faults.add("option: '" + options + "' (expected: [host:]port:file, as in 9404:kafka.yml or [::1]:9404:kafka.yml,"
+                    + " or name=value, as in port=9180,node-id=n1)");
+        }
+        parse(options);
+    }
+
+    private void parse(String options) {
+        for (String option : options.split(",")) {
             String[] parts = option.split("=", 2);
             String name = parts[0].trim();
             if (parts.length == 2 && values.putIfAbsent(name, parts[1]) != null) {
@@ -31,6 +61,11 @@ final class Arguments {
 
     static String unquoted(String text) {
         return text.trim().replaceFirst("^\"([^\"]*)\"$|^'([^']*)'$", "$1$2");
+    }
+
+    /** Tells whether the options have the form of jmx_exporter. They then give the settings address, port and exporter-config. */
+    boolean areOfExporter() {
+        return ofExporter;
     }
 
     /** Returns a value, even if other options are malformed. */

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Makes a sidecar of the agent's settings. */
@@ -22,19 +24,28 @@ final class ConfiguredSidecar {
 
     private ConfiguredSidecar() {}
 
+    /** Like {@link #builder(Settings, Optional)}, for settings that do not come from the exporter's argument. */
+    static OpsSidecarBuilder builder(Settings settings) {
+        return builder(settings, exporter(settings, false, System.getenv()));
+    }
+
     /**
      * Returns a sidecar that is not started yet.
      *
      * @throws IllegalArgumentException if a setting has a bad value
      */
-    static OpsSidecarBuilder builder(Settings settings) {
+    static OpsSidecarBuilder builder(Settings settings, Optional<ConfiguredExporter> exporter) {
         OpsSidecarBuilder sidecar = settings.read("node-id", "a name without spaces", OpsSidecar::builder)
                 .orElseGet(() -> OpsSidecar.builder(hostName().replaceAll("[^!-~]", "_")))
-                .settings(settings)
-                .metrics(mbeans(settings));
-        Set<String> ownPatterns = UnmatchedPatterns.ownPatterns(settings);
-        if (!ownPatterns.isEmpty()) {
-            sidecar.metrics(new UnmatchedPatterns(ownPatterns));
+                .settings(settings);
+        if (exporter.isPresent()) {
+            exporter.get().addTo(sidecar);
+        } else {
+            sidecar.metrics(mbeans(settings));
+            Set<String> ownPatterns = UnmatchedPatterns.ownPatterns(settings);
+            if (!ownPatterns.isEmpty()) {
+                sidecar.metrics(new UnmatchedPatterns(ownPatterns));
+            }
         }
         ConfiguredChecks.addAll(settings, sidecar);
         if (AgentSettings.choice(settings, "maintenance", "false", "true").equals("true")) {
@@ -47,6 +58,19 @@ final class ConfiguredSidecar {
             sidecar.enable(OptionalRoute.ADMIN_MAINTENANCE);
         }
         return sidecar;
+    }
+
+    /**
+     * Reads the file of jmx_exporter, if the settings name one.
+     *
+     * @throws ExporterFileException if it cannot be used
+     */
+    static Optional<ConfiguredExporter> exporter(
+            Settings settings, boolean exporterArgument, Map<String, String> environment) {
+        Optional<Path> file = AgentSettings.exporterFile(settings);
+        return file.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ConfiguredExporter(file.get(), settings, exporterArgument, environment));
     }
 
     /** Returns the address in settings that {@link #builder} has accepted. */

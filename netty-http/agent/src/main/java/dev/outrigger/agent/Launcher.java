@@ -16,12 +16,13 @@ public final class Launcher {
 
     /**
      * Starts the sidecar, unless this process is another program than the one that the settings name. A wrong option ends the process.
+     * With jmx_exporter's argument only a bad file does, so that a program that starts with the exporter also starts with this jar.
      *
      * @param options what follows the name of the jar and {@code =}; the JVM passes null if nothing does
      */
     public static void premain(@Nullable String options) {
+        Arguments arguments = new Arguments(options == null ? "" : options);
         try {
-            Arguments arguments = new Arguments(options == null ? "" : options);
             String mainClass = MainClassFilter.mainClass(System.getProperties());
             if (new MainClassFilter(arguments, System.getenv()).accepts(mainClass)) {
                 requireNewJava();
@@ -31,8 +32,12 @@ public final class Launcher {
             // This may be a tool, so the process goes on.
             System.err.println(PREFIX + "not started: " + e.getMessage() + " (expected: AllPermission for this jar)");
         } catch (RuntimeException | LinkageError e) {
-            // Otherwise the JVM would abort, with a stack trace and perhaps a core dump.
-            exit(describe(e));
+            // If this method threw, the JVM would abort, with a stack trace and perhaps a core dump.
+            if (!arguments.areOfExporter() || e instanceof ExporterFileException) {
+                exit(describe(e));
+            } else {
+                print("WARN The process runs without the agent, and so without metrics. " + describe(e));
+            }
         }
     }
 
@@ -44,16 +49,20 @@ public final class Launcher {
         }
     }
 
-    /** Prints the preset that the argument names, or else how to use the jar. */
+    /** Checks a file of jmx_exporter, or prints the preset that the argument names, or else how to use the jar. */
     public static void main(String[] arguments) {
         if (arguments.length == 0 || arguments[0].matches("-h|-{0,2}help")) {
             System.out.println(
                     "Run a program with the agent:  java -javaagent:outrigger-agent.jar=preset=PRESET,port=9180 ...");
             System.out.println("For a product without a preset: java -javaagent:outrigger-agent.jar=config=FILE ...");
+            System.out.println("In place of jmx_exporter: java -javaagent:outrigger-agent.jar=[HOST:]PORT:FILE ...");
+            System.out.println("Check a file of jmx_exporter: java -jar outrigger-agent.jar check FILE");
             System.out.println("Print the settings of a preset: java -jar outrigger-agent.jar PRESET");
             System.out.println("PRESET is " + Presets.EXPECTED + ".");
         } else if (arguments[0].equals("--version")) {
             System.out.println("outrigger-agent " + Launcher.class.getPackage().getImplementationVersion());
+        } else if (arguments[0].equals("check")) {
+            check(arguments);
         } else {
             String name = String.join(" ", arguments);
             Optional<String> preset = Presets.text(name);
@@ -62,6 +71,18 @@ public final class Launcher {
             } else {
                 exit("preset: '" + name + "' (expected: " + Presets.EXPECTED + ")");
             }
+        }
+    }
+
+    private static void check(String[] arguments) {
+        try {
+            if (arguments.length != 2) {
+                throw new IllegalArgumentException("check: " + (arguments.length - 1) + " files (expected: check FILE)");
+            }
+            requireNewJava();
+            ConfiguredExporter.check(arguments[1], System.getenv(), System.out);
+        } catch (RuntimeException | LinkageError e) {
+            exit(describe(e));
         }
     }
 
@@ -81,7 +102,11 @@ public final class Launcher {
 
     @SuppressWarnings("SystemExitOutsideMain") // Only the two entry points call it.
     private static void exit(String message) {
-        System.err.println(PREFIX + message.replaceAll("\\p{Cntrl}", "_"));
+        print(message);
         System.exit(WRONG_USAGE);
+    }
+
+    private static void print(String message) {
+        System.err.println(PREFIX + message.replaceAll("\\p{Cntrl}", "_"));
     }
 }

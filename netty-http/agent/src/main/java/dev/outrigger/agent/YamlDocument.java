@@ -3,6 +3,12 @@ package dev.outrigger.agent;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,7 +39,11 @@ import org.yaml.snakeyaml.resolver.Resolver;
  */
 final class YamlDocument {
 
+    /** More than the 3 million characters that the exporter reads. */
+    private static final int MAX_BYTES = 16 << 20;
+
     private final String name;
+    private final String text;
     private final Set<Warning> warnings = new LinkedHashSet<>();
     private final List<YamlMapping> mappings = new ArrayList<>();
 
@@ -48,23 +58,54 @@ final class YamlDocument {
      * Parses the content of a file. An empty file is an empty mapping.
      *
      * @param name what messages call the file
-     * @throws IllegalArgumentException with file, line and cause, if the content is not a mapping
+     * @throws ExporterFileException if the content is not a mapping
      */
     YamlDocument(String name, byte[] content) {
         this.name = name;
         boolean utf16 = content.length > 0 && (content[0] == (byte) 0xFE || content[0] == (byte) 0xFF);
-        Node node = compose(new String(content, utf16 ? UTF_16 : UTF_8));
+        text = new String(content, utf16 ? UTF_16 : UTF_8);
+        Node node = compose(text);
         if (node == null || node.getTag().equals(Tag.NULL)) {
+            warn(1, "The file has no keys, so all MBeans are served under their default names.");
             root = mapping("", 1, Map.of());
         } else if (node instanceof MappingNode mapping) {
             root = mapping("", line(node), YamlNodes.entries(mapping, this));
         } else {
-            throw fault(line(node), "The file has no keys. Write lines such as 'rules:', with a space after each colon.");
+            throw fault(line(node), "The file must consist of keys with values. Write lines such as 'rules:', with a space after each colon.");
         }
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @throws ExporterFileException if that fails
+     */
+    static byte[] contentOf(Path file) {
+        String cause;
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes(MAX_BYTES);
+            if (content.length < MAX_BYTES) {
+                return content;
+            }
+            cause = "The file is too large for a file of jmx_exporter. Check the path.";
+        } catch (NoSuchFileException e) {
+            cause = "The file does not exist. Check the path"
+                    + (file.isAbsolute() ? "." : ", which is relative to " + System.getProperty("user.dir") + ".");
+            if (file.toString().matches(".*,[a-z-]+=.*")) {
+                cause += " Beside [host:]port:file, give settings as variables, such as OUTRIGGER_PRESET=kafka.";
+            }
+        } catch (AccessDeniedException e) {
+            cause = "The user " + System.getProperty("user.name") + " may not read the file. Check its permissions.";
+        } catch (IOException e) {
+            cause = "Cannot read the file: " + e.getMessage() + ". Check the path.";
+        }
+        throw new ExporterFileException(file.toString(), cause);
     }
 
     private @Nullable Node compose(String text) {
         LoaderOptions options = new LoaderOptions();
+        // Nothing here expands aliases, so many of them do no harm.
+        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         try {
             return new Composer(new ParserImpl(new StreamReader(text), options), new Resolver(), options)
                     .getSingleNode();
@@ -96,7 +137,7 @@ final class YamlDocument {
         mappings.forEach(mapping -> mapping.warnOfUnreadKeys(readKeys));
         return warnings.stream()
                 .sorted(Comparator.comparingInt(Warning::line))
-                .map(warning -> origin(warning.line) + ": " + warning.text)
+                .map(warning -> (origin(warning.line) + ": " + warning.text).replaceAll("\\p{Cntrl}", "_"))
                 .toList();
     }
 
@@ -118,7 +159,14 @@ final class YamlDocument {
         warnings.add(new Warning(line, text));
     }
 
-    IllegalArgumentException fault(int line, String cause) {
-        return new IllegalArgumentException(origin(line) + ": " + cause);
+    /** Returns the text of a node as it is written, without blank lines and lines of comment. */
+    String source(Node node) {
+        int start = text.offsetByCodePoints(0, node.getStartMark().getIndex());
+        int end = text.offsetByCodePoints(0, node.getEndMark().getIndex());
+        return text.substring(start, end).replaceAll("(?m)^\\h*(#.*)?\\R", "").strip();
+    }
+
+    ExporterFileException fault(int line, String cause) {
+        return new ExporterFileException(origin(line), cause);
     }
 }

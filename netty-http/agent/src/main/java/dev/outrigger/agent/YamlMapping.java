@@ -2,11 +2,11 @@ package dev.outrigger.agent;
 
 import dev.outrigger.agent.YamlNodes.Entry;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 /**
  * A mapping of a {@link YamlDocument}. Used by one thread at a time.
  *
- * <p>A key without a value counts as absent. A value of the wrong kind causes an {@link IllegalArgumentException} with file, line and key, but
+ * <p>A key without a value counts as absent. A value of the wrong kind causes an {@link ExporterFileException} with file, line and key, but
  * without the value, which may be a password. A key that no method was asked for becomes a warning of the document.
  */
 final class YamlMapping {
@@ -26,7 +26,7 @@ final class YamlMapping {
     private final String path;
     private final int line;
     private final Map<String, Entry> entries;
-    private final Set<String> knownKeys = new HashSet<>();
+    private final Set<String> knownKeys = new TreeSet<>();
 
     /** The path is empty, or the keys that lead here, each followed by a dot. */
     YamlMapping(YamlDocument document, String path, int line, Map<String, Entry> entries) {
@@ -54,6 +54,21 @@ final class YamlMapping {
     /** Tells whether the key is there with a value of any kind. That counts as reading it. */
     boolean hasValue(String key) {
         return value(key).isPresent();
+    }
+
+    /** Tells whether the key has a value that is neither a list nor a mapping. */
+    boolean hasScalar(String key) {
+        return value(key).filter(ScalarNode.class::isInstance).isPresent();
+    }
+
+    /** Returns a value of any kind as it is written, or an empty text. */
+    String source(String key) {
+        return value(key).map(document::source).orElse("");
+    }
+
+    /** Returns a {@link Boolean}, a {@link Number} or a {@link String}. */
+    Optional<Object> constant(String key) {
+        return scalar(key, "a number, true, false or a text", YamlNodes::constant);
     }
 
     /** Returns a text, a number or a boolean as it is written. */
@@ -123,6 +138,21 @@ final class YamlMapping {
         return at(lineOf(key), step);
     }
 
+    /** Like {@link #at(String, Supplier)}, with the line of this mapping. */
+    <T> T at(Supplier<T> step) {
+        return at(line, step);
+    }
+
+    private <T> T at(int start, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (ExporterFileException e) {
+            throw e;
+        } catch (IllegalArgumentException e) {
+            throw document.fault(start, String.valueOf(e.getMessage()));
+        }
+    }
+
     /** Returns an error whose message is file and line of the key, or of this mapping if the key is absent, and then the cause. */
     IllegalArgumentException fault(String key, String cause) {
         return document.fault(lineOf(key), cause);
@@ -154,8 +184,8 @@ final class YamlMapping {
             // A key with an anchor may exist only to be used elsewhere.
             if (!readKeys.contains(entry.key()) && entry.value().getAnchor() == null) {
                 String hint = knownKeys.stream()
-                        .filter(key::equalsIgnoreCase)
-                        .findAny()
+                        .filter(known -> !entries.containsKey(known) && resemble(key, known))
+                        .findFirst()
                         .map(known -> " Did you mean '" + known + "'?")
                         .orElse("");
                 document.warn(lineOf(key), "The key '" + path + key + "' is unknown, and has no effect." + hint);
@@ -187,12 +217,10 @@ final class YamlMapping {
         return document.mapping(path + key + ".", start, YamlNodes.entries(mapping, document));
     }
 
-    private <T> T at(int start, Supplier<T> step) {
-        try {
-            return step.get();
-        } catch (IllegalArgumentException e) {
-            throw document.fault(start, String.valueOf(e.getMessage()));
-        }
+    /** Only for a hint: tells whether two keys differ at most in their case and their ends. */
+    private static boolean resemble(String key, String known) {
+        int length = Math.max(key.length(), known.length());
+        return key.regionMatches(true, 0, known, 0, length - Math.min(4, length / 4));
     }
 
     private int lineOf(String key) {

@@ -38,6 +38,10 @@ final class YamlNodes {
         for (NodeTuple tuple : mapping.getValue()) {
             Node key = tuple.getKeyNode();
             String name = key instanceof ScalarNode scalar ? scalar.getValue() : "?";
+            if (!tuple.getValueNode().getTag().startsWith(Tag.PREFIX)) {
+                // Otherwise the text behind a tag such as !vault would count as the value.
+                throw document.fault(YamlDocument.line(key), "The value of '" + name + "' begins with '!'. Put it in quotes.");
+            }
             if (!key.getTag().equals(Tag.MERGE) && own.put(name, new Entry(key, tuple.getValueNode())) != null) {
                 document.warn(YamlDocument.line(key), "The key '" + name + "' appears again, so its earlier value is ignored.");
             }
@@ -54,6 +58,20 @@ final class YamlNodes {
                 }
             }
         }
+    }
+
+    /** Returns a {@link Boolean}, a {@link Long} or a {@link Double} if the node is written as one, and else its text. */
+    static Optional<Object> constant(ScalarNode node) {
+        if (node.getTag().equals(Tag.BOOL)) {
+            return flag(node).map(flag -> flag);
+        } else if (node.getTag().equals(Tag.INT) || node.getTag().equals(Tag.FLOAT)) {
+            return number(node)
+                    .map(number -> node.getTag().equals(Tag.INT) && Math.abs(number) < Long.MAX_VALUE
+                            ? (Object) number.longValue()
+                            : (Object) number)
+                    .or(() -> Optional.of(node.getValue()));
+        }
+        return Optional.of(node.getValue());
     }
 
     static boolean isNull(Node node) {

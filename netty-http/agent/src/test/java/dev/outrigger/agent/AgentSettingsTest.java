@@ -76,7 +76,7 @@ class AgentSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            9404:config.yaml                     | option: '9404:config.yaml' (expected: name=value
+            kafka                                | option: 'kafka' (expected: name=value
             prot=1                               | such as port
             port=1,port=2                        | 'port' twice
             port=                                | port: '' (expected: 0 to 65535)

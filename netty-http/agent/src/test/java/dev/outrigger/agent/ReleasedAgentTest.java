@@ -49,6 +49,9 @@ class ReleasedAgentTest {
             main-class a.Main any
             node-id n1
             maintenance true false
+            exporter-config YAML
+            exporter-names 1.x 0.20
+            explain-rules true false
             mbeans a:*;b:* none
             extra-mbeans a:*;b:* none
             exclude-mbeans a:*;b:* none
@@ -67,11 +70,12 @@ class ReleasedAgentTest {
     @Test
     void eachReleasedSettingIsAccepted(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("agent.properties"), "port=0");
+        Path yaml = Files.writeString(directory.resolve("rules.yml"), "rules: []");
         for (String line : VALUES.lines().toList()) {
             List<String> words = List.of(line.split(" ", -1));
             String name = words.get(0);
             for (String value : words.subList(1, words.size())) {
-                assertAccepted(name, value.replace("FILE", file.toString()));
+                assertAccepted(name, value.replace("FILE", file.toString()).replace("YAML", yaml.toString()));
                 facts.add("setting " + name + " takes " + value);
             }
             facts.add("setting " + name + " has the variable " + variable(name));

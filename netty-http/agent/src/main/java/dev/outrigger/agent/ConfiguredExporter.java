@@ -1,0 +1,88 @@
+package dev.outrigger.agent;
+
+import dev.outrigger.metrics.JmxSource;
+import dev.outrigger.metrics.Labels;
+import dev.outrigger.metrics.MetricFamily;
+import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.settings.Settings;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** All that a file of jmx_exporter adds to a sidecar. Without such a file, nothing behind this class is loaded. */
+final class ConfiguredExporter {
+
+    private final Settings settings;
+    private final boolean exporterArgument;
+    private final boolean namesOf020;
+    private final ExporterHttp http;
+    private final ReloadedRules rules;
+
+    /**
+     * Reads the file, and logs its warnings.
+     *
+     * @throws ExporterFileException if the file cannot be used
+     */
+    ConfiguredExporter(Path file, Settings settings, boolean exporterArgument, Map<String, String> environment) {
+        this.settings = settings;
+        this.exporterArgument = exporterArgument;
+        namesOf020 = AgentSettings.namesOf020(settings);
+        ReloadedRules.First first = new ReloadedRules.First(file);
+        http = ExporterHttp.read(first.document().root(), environment);
+        rules = new ReloadedRules(first, namesOf020, System::nanoTime, warning -> Agent.LOG.warn("{}", warning));
+    }
+
+    /**
+     * Reads a file as a start does, and prints its warnings and a summary.
+     *
+     * @throws ExporterFileException if the file cannot be used
+     */
+    static void check(String file, Map<String, String> environment, PrintStream out) {
+        YamlDocument document = new ReloadedRules.First(Path.of(file)).document();
+        ExporterHttp.read(document.root(), environment);
+        int rules = ExporterFile.read(document.root(), false).ruleCount();
+        List<String> warnings = document.warnings();
+        warnings.forEach(out::println);
+        out.println(file + ": The agent accepts this file. Rules: " + rules + ". Warnings: " + warnings.size() + ".");
+    }
+
+    boolean hasTls() {
+        return http.hasTls();
+    }
+
+    /**
+     * Adds the metrics, and sets up the listener.
+     *
+     * @throws IllegalArgumentException if a setting does not fit the file
+     */
+    void addTo(OpsSidecarBuilder sidecar) {
+        JmxSource source = JmxSource.of(PlatformServer.view(), "*:*").withRules(rules);
+        sidecar.metrics(source).metrics(ownSeries());
+        if (!rules.excludeJvmMetrics()) {
+            sidecar.metrics(JvmSeries.source(namesOf020));
+        }
+        http.applyTo(sidecar, settings, exporterArgument, source);
+    }
+
+    private MetricsSource ownSeries() {
+        String version = Objects.requireNonNullElse(Launcher.class.getPackage().getImplementationVersion(), "unknown");
+        return MetricsSource.of(
+                "jmx-config",
+                List.of(
+                        MetricFamily.counter(
+                                "jmx_config_reload_success_total",
+                                "How often the agent has reloaded the file of rules.",
+                                rules::successes),
+                        MetricFamily.counter(
+                                "jmx_config_reload_failure_total",
+                                "Scrapes that kept the previous rules, because the changed file cannot be used.",
+                                rules::failures),
+                        MetricFamily.info(
+                                "jmx_exporter_build_info",
+                                "The program that serves the series of jmx_exporter.",
+                                Labels.of("name", "outrigger-agent", "version", version))));
+    }
+}

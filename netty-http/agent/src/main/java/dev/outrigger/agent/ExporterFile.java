@@ -1,0 +1,188 @@
+package dev.outrigger.agent;
+
+import dev.outrigger.metrics.JmxRule;
+import dev.outrigger.metrics.JmxRules;
+import dev.outrigger.metrics.JmxRules.ExtraMetric;
+import dev.outrigger.metrics.MetricType;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * What a file of jmx_exporter says, apart from {@code httpServer}. It accepts all that version 1.x accepts, and gives it the same meaning.
+ *
+ * @param ruleCount how many rules the file lists
+ * @param startDelay how long after the start the rules give no series
+ */
+record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean excludeJvmMetrics) {
+
+    private static final List<String> JDK_MBEANS = List.of(
+            "java.lang:*", "java.nio:*", "java.util.logging:*", "com.sun.management:*", "jdk.management*:*");
+
+    /**
+     * Reads the top of a file.
+     *
+     * @throws ExporterFileException if the exporter would refuse the file, or if it asks to send data elsewhere
+     */
+    static ExporterFile read(YamlMapping root, boolean namesOf020) {
+        refuseOtherMachines(root);
+        warnOfKeysWithoutEffect(root);
+        JmxRules.Builder rules = JmxRules.builder().namesOf020(namesOf020);
+        root.flag("lowercaseOutputName").ifPresent(rules::lowercaseOutputName);
+        root.flag("lowercaseOutputLabelNames").ifPresent(rules::lowercaseOutputLabelNames);
+        root.flag("inferCounterTypeFromName").ifPresent(rules::inferCounterTypeFromName);
+        root.flag("autoExcludeObjectNameAttributes").ifPresent(rules::autoExcludeObjectNameAttributes);
+        selectMBeans(root, rules);
+        readAttributes(root, "includeObjectNameAttributes", rules::includeObjectNameAttributes);
+        readAttributes(root, "excludeObjectNameAttributes", rules::excludeObjectNameAttributes);
+        root.mappings("metricCustomizers").forEach(customizer -> addCustomizer(customizer, rules));
+        boolean excludeJvmMetrics = root.flag("excludeJvmMetrics").orElse(false);
+        if (excludeJvmMetrics) {
+            JDK_MBEANS.forEach(rules::excludeObjectNames);
+        }
+        List<YamlMapping> listed = root.mappings("rules");
+        listed.forEach(rule -> rules.rule(rule(rule)));
+        if (!root.hasValue("rules")) {
+            rules.rule(JmxRule.builder().origin("the default rule").build());
+        }
+        Duration startDelay = Duration.ofSeconds(root.integer("startDelaySeconds").orElse(0));
+        return new ExporterFile(rules.build(), listed.size(), startDelay, excludeJvmMetrics);
+    }
+
+    private static void refuseOtherMachines(YamlMapping root) {
+        if (root.has("openTelemetry")) {
+            throw root.fault(
+                    "openTelemetry",
+                    "The agent cannot push metrics. Remove 'openTelemetry', and let an OpenTelemetry Collector"
+                            + " scrape the agent with its Prometheus receiver.");
+        }
+        for (String key : List.of("hostPort", "jmxUrl")) {
+            if (!root.text(key).orElse("").isEmpty()) {
+                throw root.fault(key, "An agent reads only the JVM in which it runs. Remove '" + key + "'.");
+            }
+        }
+    }
+
+    private static void warnOfKeysWithoutEffect(YamlMapping root) {
+        for (String key : List.of("ssl", "username", "password")) {
+            if (root.hasValue(key) && !root.source(key).matches("(?i)false|no|off|''|\"\"")) {
+                root.warn(key, "The key '" + key + "' is for remote JMX, and has no effect in an agent."
+                        + " To protect the metrics, use 'httpServer'.");
+            }
+        }
+        if (root.has("scrapeTimeoutSeconds")) {
+            root.warn(
+                    "scrapeTimeoutSeconds",
+                    "The key 'scrapeTimeoutSeconds' has no effect. The agent leaves a slow MBean out of a scrape.");
+        }
+        if (root.has("attrNameSnakeCase")) {
+            root.warn("attrNameSnakeCase", "The key 'attrNameSnakeCase' has an effect only within a rule.");
+        }
+        for (String key : List.of("rules", "includeObjectNames", "whitelistObjectNames")) {
+            if (root.has(key) && !root.hasValue(key)) {
+                root.warn(key, "The key '" + key + "' has no value, so it limits nothing. An empty list is [].");
+            }
+        }
+    }
+
+    private static void selectMBeans(YamlMapping root, JmxRules.Builder rules) {
+        String included = newOrOld(root, "includeObjectNames", "whitelistObjectNames");
+        if (root.texts(included, rules::includeObjectNames).isEmpty() && root.hasValue(included)) {
+            rules.excludeObjectNames("*:*");
+        }
+        root.texts(newOrOld(root, "excludeObjectNames", "blacklistObjectNames"), rules::excludeObjectNames);
+    }
+
+    private static String newOrOld(YamlMapping root, String key, String oldKey) {
+        if (!root.hasValue(key)) {
+            return oldKey;
+        } else if (root.has(oldKey)) {
+            root.warn(oldKey, "The key '" + oldKey + "' is ignored, because the file also has '" + key + "'.");
+        }
+        return key;
+    }
+
+    private static void readAttributes(YamlMapping root, String key, BiConsumer<String, List<String>> list) {
+        root.mapping(key).ifPresent(mbeans -> {
+            for (String mbean : mbeans.keys()) {
+                List<String> attributes = mbeans.texts(mbean);
+                mbeans.at(mbean, () -> {
+                    list.accept(mbean, attributes);
+                    return mbean;
+                });
+                if (mbean.replaceAll("\\\\.", "").matches(".*[*?].*")) {
+                    mbeans.warn(mbean, "'" + mbean + "' fits no MBean, because '" + key + "' takes only exact names.");
+                }
+            }
+        });
+    }
+
+    private static void addCustomizer(YamlMapping customizer, JmxRules.Builder rules) {
+        YamlMapping filter = required(customizer, "mbeanFilter", customizer::mapping);
+        List<ExtraMetric> extras = customizer.mappings("extraMetrics").stream()
+                .map(extra -> new ExtraMetric(
+                        required(extra, "name", extra::text),
+                        required(extra, "value", extra::constant),
+                        extra.text("description").orElse("")))
+                .toList();
+        rules.metricCustomizer(
+                required(filter, "domain", filter::text),
+                textsByKey(filter, "properties"),
+                customizer.texts("attributesAsLabels"),
+                extras);
+    }
+
+    private static <T> T required(YamlMapping mapping, String key, Function<String, Optional<T>> reader) {
+        return reader.apply(key).orElseThrow(() -> mapping.expected(key, "this key, with a value"));
+    }
+
+    private static Map<String, String> textsByKey(YamlMapping parent, String key) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        parent.mapping(key).ifPresent(mapping -> {
+            for (String name : mapping.keys()) {
+                mapping.text(name)
+                        .ifPresentOrElse(
+                                text -> texts.put(name, text),
+                                () -> mapping.warn(name, "The key '" + name + "' has no value, so it is ignored."));
+            }
+        });
+        return texts;
+    }
+
+    private static JmxRule rule(YamlMapping fields) {
+        JmxRule.Builder rule = JmxRule.builder().origin(fields.origin());
+        if (fields.has("pattern")) {
+            String pattern = textOrNull(fields, "pattern", fields::text);
+            fields.at("pattern", () -> rule.pattern(pattern));
+        }
+        if (fields.has("value")) {
+            rule.value(textOrNull(fields, "value", fields::constant));
+        }
+        fields.text("name").ifPresent(rule::name);
+        fields.text("help").ifPresent(rule::help);
+        textsByKey(fields, "labels").forEach(rule::label);
+        fields.orWarn("valueFactor", fields::number, "a number").ifPresent(rule::valueFactor);
+        fields.flag("attrNameSnakeCase").ifPresent(rule::attrNameSnakeCase);
+        fields.flag("cache").ifPresent(rule::cache);
+        String type = fields.text("type").orElse("UNTYPED");
+        if (type.equals("GAUGE") || type.equals("COUNTER")) {
+            rule.type(MetricType.valueOf(type));
+        } else if (!type.equals("UNTYPED") && !type.equals("UNKNOWN")) {
+            fields.warn("type", "The type '" + type + "' counts as UNTYPED. The others are GAUGE and COUNTER, in capitals.");
+        }
+        return fields.at(rule::build);
+    }
+
+    /** The exporter makes a text of whatever these keys have. Without such a key, the rule would give series that the exporter does not. */
+    private static String textOrNull(YamlMapping fields, String key, Function<String, Optional<?>> reader) {
+        if (fields.hasScalar(key)) {
+            return reader.apply(key).orElseThrow().toString();
+        }
+        fields.warn(key, "The key '" + key + "' has no text, so it counts as the word 'null'. Put its text in quotes.");
+        return "null";
+    }
+}
