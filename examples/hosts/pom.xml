@@ -29,6 +29,8 @@
         <module>agent-zookeeper</module>
         <module>agent-kafka</module>
         <module>agent-cassandra</module>
+        <module>agent-tomcat</module>
+        <module>agent-generated</module>
     </modules>
 
     <properties>
@@ -40,6 +42,7 @@
         <cassandra.version>5.0.9</cassandra.version>
         <junit.version>6.1.3</junit.version>
         <kafka.version>4.4.0</kafka.version>
+        <tomcat.version>10.1.55</tomcat.version>
         <zookeeper.version>3.9.6</zookeeper.version>
 
         <!-- exec:java visits every module; a host says false, and names its class. -->

@@ -48,6 +48,12 @@
                                     <artifactId>jmx_prometheus_javaagent</artifactId>
                                     <version>1.0.1</version>
                                 </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.prometheus.jmx</groupId>
+                                    <artifactId>jmx_prometheus_javaagent</artifactId>
+                                    <version>0.20.0</version>
+                                    <destFileName>jmx_prometheus_javaagent-0.20.0.jar</destFileName>
+                                </artifactItem>
                             </artifactItems>
                             <stripVersion>true</stripVersion>
                             <outputDirectory>${project.build.directory}</outputDirectory>

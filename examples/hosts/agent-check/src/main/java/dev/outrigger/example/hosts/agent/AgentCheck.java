@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Programs;
-import dev.outrigger.testing.ProjectFiles;
 import dev.outrigger.testing.Running;
 import dev.outrigger.testing.Timings;
 import java.io.IOException;
@@ -55,7 +54,7 @@ public final class AgentCheck {
     /** Starts a product with both agents, and asserts that both serve the MBeans of a pattern as metrics with this prefix. */
     public static void runsBesideJmxExporter(
             Processes processes, String preset, Product product, String mbeans, String prefix) throws IOException {
-        Path jar = ProjectFiles.file("examples/hosts/agent-check/target/jmx_prometheus_javaagent.jar");
+        Path jar = Exporter.V1_0_1.jar();
         Path rules = Files.writeString(processes.directory().resolve("jmx-exporter.yml"), """
                 includeObjectNames: ['%s']
                 """.formatted(mbeans));

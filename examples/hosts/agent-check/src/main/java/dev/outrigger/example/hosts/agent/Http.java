@@ -17,11 +17,15 @@ public final class Http {
 
     private Http() {}
 
-    public static HttpResponse<String> get(int port, String path) {
+    /** Sends a request with these headers, each as a name and a value. */
+    public static HttpResponse<String> get(int port, String path, String... headers) {
         URI address = URI.create("http://127.0.0.1:" + port + path);
+        HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(Timeouts.WAIT);
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
         try {
-            return CLIENT.send(
-                    HttpRequest.newBuilder(address).timeout(Timeouts.WAIT).build(), BodyHandlers.ofString());
+            return CLIENT.send(request.build(), BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(address.toString(), e);
         } catch (InterruptedException e) {

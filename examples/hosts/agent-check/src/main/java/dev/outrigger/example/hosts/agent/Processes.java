@@ -28,10 +28,8 @@ public final class Processes implements AfterEachCallback {
 
     /** Starts a product with the agent, and waits until the agent listens. More options may follow the preset, after a comma. */
     public AgentNode start(String preset, Product product) {
-        Path jar = ProjectFiles.file("netty-http/agent/target/outrigger-agent.jar");
-        assertThat(jar).as("the agent, which 'mvn package' builds").exists();
         int port = FreePorts.next();
-        String option = "-javaagent:" + jar + "=preset=" + preset + ",port=" + port;
+        String option = "-javaagent:" + agentJar() + "=preset=" + preset + ",port=" + port;
         Running process = start(product.with(option).command());
         await("the port of the agent").failFast(() -> !process.isAlive()).until(() -> FreePorts.accepts(port));
         return new AgentNode(process, port, option);
@@ -41,6 +39,12 @@ public final class Processes implements AfterEachCallback {
         Running process = Running.start(directory(), "process-" + started.size(), command);
         started.add(process);
         return process;
+    }
+
+    static Path agentJar() {
+        Path jar = ProjectFiles.file("netty-http/agent/target/outrigger-agent.jar");
+        assertThat(jar).as("the agent, which 'mvn package' builds").exists();
+        return jar;
     }
 
     Path directory() {

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A server or a tool of the product that a module tests. It runs from the product's own jars, on the JDK of the test.
+ * A server or a tool of the product that a module tests. It runs on the JDK of the test, and from the product's own jars
+ * unless its arguments name a class path.
  *
  * @param arguments the options of the JVM, the main class and its arguments
  */
@@ -58,14 +59,8 @@ public record Product(List<String> arguments) {
 
     List<String> command() {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Product located = arguments.contains("-cp") ? this : with("-cp", String.join(File.pathSeparator, jars()));
         // Several of these JVMs share two cores, and end before the optimizing compiler pays off.
-        return with(
-                        java,
-                        "-Xmx768m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        String.join(File.pathSeparator, jars()))
-                .arguments;
+        return located.with(java, "-Xmx768m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC").arguments;
     }
 }
