@@ -8,18 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import javax.management.AttributeList;
 import javax.management.AttributeNotFoundException;
-import javax.management.DynamicMBean;
 import javax.management.InstanceNotFoundException;
 import javax.management.MBeanException;
 import javax.management.MBeanInfo;
 import javax.management.MalformedObjectNameException;
-import javax.management.NotificationEmitter;
 import javax.management.ObjectName;
 import javax.management.QueryExp;
 import javax.management.ReflectionException;
 import javax.management.RuntimeMBeanException;
-import javax.management.StandardEmitterMBean;
-import javax.management.StandardMBean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +33,13 @@ final class JvmServer extends ReadOnlyServer {
     /** Created at the first read, so not on the thread that starts the host. */
     static final JvmServer INSTANCE = new JvmServer();
 
-    private final Map<ObjectName, DynamicMBean> mbeans = new HashMap<>();
+    private final Map<ObjectName, QuietMXBean> mbeans = new HashMap<>();
 
     private JvmServer() {
         for (Class<? extends PlatformManagedObject> type : ManagementFactory.getPlatformManagementInterfaces()) {
             if (!LEFT_OUT.contains(type.getName())) {
                 for (PlatformManagedObject mxbean : ManagementFactory.getPlatformMXBeans(type)) {
-                    mbeans.computeIfAbsent(nameOf(mxbean), name -> wrap(mxbean));
+                    mbeans.computeIfAbsent(nameOf(mxbean), name -> new QuietMXBean(mxbean));
                 }
             }
         }
@@ -56,15 +52,6 @@ final class JvmServer extends ReadOnlyServer {
         } catch (MalformedObjectNameException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    private static DynamicMBean wrap(PlatformManagedObject mxbean) {
-        if (mxbean instanceof DynamicMBean dynamic) {
-            return dynamic;
-        }
-        return mxbean instanceof NotificationEmitter emitter
-                ? new StandardEmitterMBean(mxbean, null, true, emitter)
-                : new StandardMBean(mxbean, null, true);
     }
 
     @Override
@@ -113,11 +100,11 @@ final class JvmServer extends ReadOnlyServer {
 
     @Override
     public ClassLoader getClassLoaderFor(ObjectName name) throws InstanceNotFoundException {
-        return mbean(name).getClass().getClassLoader();
+        return mbean(name).getImplementationClass().getClassLoader();
     }
 
-    private DynamicMBean mbean(ObjectName name) throws InstanceNotFoundException {
-        DynamicMBean mbean = mbeans.get(name);
+    private QuietMXBean mbean(ObjectName name) throws InstanceNotFoundException {
+        QuietMXBean mbean = mbeans.get(name);
         if (mbean == null) {
             throw new InstanceNotFoundException(name.toString());
         }

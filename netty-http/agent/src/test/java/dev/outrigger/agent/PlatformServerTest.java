@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
+import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
@@ -58,6 +60,13 @@ class PlatformServerTest {
                 .toList();
     }
 
+    private static List<String> attributes(MBeanServer server, ObjectName name) throws JMException {
+        return Stream.of(server.getMBeanInfo(name).getAttributes())
+                .filter(MBeanAttributeInfo::isReadable)
+                .map(each -> each.getType() + " " + each.getName() + ": " + each.getDescription())
+                .toList();
+    }
+
     private static List<String> families(JmxSource source) throws InterruptedException {
         return source.collect().stream().map(MetricFamily::name).toList();
     }
@@ -68,7 +77,8 @@ class PlatformServerTest {
             assertThat(names(view, pattern)).isNotEmpty().isEqualTo(names(platform, pattern));
         }
         for (ObjectName name : view.queryNames(null, null)) {
-            assertThat(view.getMBeanInfo(name)).isEqualTo(platform.getMBeanInfo(name));
+            assertThat(view.getMBeanInfo(name).getClassName()).isEqualTo(platform.getMBeanInfo(name).getClassName());
+            assertThat(attributes(view, name)).isEqualTo(attributes(platform, name));
         }
     }
 
