@@ -209,6 +209,14 @@
                                         <include>**/metrics/Info*</include>
                                     </includes>
                                 </filter>
+                                <!-- See JvmSeries and PoolAllocations. -->
+                                <filter>
+                                    <artifact>io.prometheus:prometheus-metrics-instrumentation-jvm</artifact>
+                                    <excludes>
+                                        <exclude>**/JvmMetrics*</exclude>
+                                        <exclude>**/JvmMemoryPoolAllocationMetrics*</exclude>
+                                    </excludes>
+                                </filter>
                             </filters>
                             <transformers>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
