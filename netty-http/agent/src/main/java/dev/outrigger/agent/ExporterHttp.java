@@ -116,7 +116,7 @@ final class ExporterHttp {
     /** The status page needs {@code /metrics}, so that path stays. */
     private Set<String> metricsPaths(Settings settings) {
         Set<String> paths = new LinkedHashSet<>();
-        if (AgentSettings.choice(settings, "exporter-names", "1.x", "0.20").equals("0.20")) {
+        if (AgentSettings.namesOf020(settings)) {
             paths.add("/");
         }
         metricsPath.ifPresent(paths::add);
