@@ -200,14 +200,16 @@
                                         <exclude>META-INF/versions/**</exclude>
                                     </excludes>
                                 </filter>
-                                <!-- The series of the JVM come from callbacks, and need no metric that keeps a state. -->
+                                <!-- The series of the JVM have no buckets, quantiles or states. -->
                                 <filter>
                                     <artifact>io.prometheus:prometheus-metrics-core</artifact>
-                                    <includes>
-                                        <include>**/metrics/Metric*</include>
-                                        <include>**/metrics/*Callback*</include>
-                                        <include>**/metrics/Info*</include>
-                                    </includes>
+                                    <excludes>
+                                        <exclude>**/Histogram*</exclude>
+                                        <exclude>**/CKMSQuantiles*</exclude>
+                                        <exclude>**/SlidingWindow*</exclude>
+                                        <exclude>**/StateSet*</exclude>
+                                        <exclude>**/util/**</exclude>
+                                    </excludes>
                                 </filter>
                                 <!-- See JvmSeries and PoolAllocations. -->
                                 <filter>
