@@ -7,6 +7,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import javax.management.ImmutableDescriptor;
 import javax.management.JMX;
 import javax.management.MBeanAttributeInfo;
@@ -15,6 +16,7 @@ import javax.management.StandardMBean;
 import javax.management.openmbean.CompositeData;
 import javax.management.openmbean.OpenType;
 import javax.management.openmbean.TabularData;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An MXBean of the JVM that describes its attributes itself, for reading only. {@link StandardMBean} would ask for a logger to do so, which
@@ -26,7 +28,7 @@ final class QuietMXBean extends StandardMBean {
 
     QuietMXBean(PlatformManagedObject mxbean) {
         super(mxbean, null, true);
-        Map<String, MBeanAttributeInfo> attributes = new LinkedHashMap<>();
+        Map<String, @Nullable MBeanAttributeInfo> attributes = new LinkedHashMap<>();
         for (Method method : getMBeanInterface().getMethods()) {
             boolean is = method.getName().startsWith("is") && method.getReturnType() == boolean.class;
             if ((is || method.getName().startsWith("get"))
@@ -35,12 +37,14 @@ final class QuietMXBean extends StandardMBean {
                 String name = method.getName().substring(is ? 2 : 3);
                 String type = openClass(method.getGenericReturnType()).getName();
                 attributes.putIfAbsent(name, new MBeanAttributeInfo(name, type, name, true, false, is));
+            } else if (method.getName().startsWith("set") && method.getParameterCount() == 1) {
+                attributes.putIfAbsent(method.getName().substring(3), null); // It decides the order, which rules see.
             }
         }
         info = new MBeanInfo(
                 mxbean.getClass().getName(),
                 "Information on the management interface of the MBean",
-                attributes.values().toArray(MBeanAttributeInfo[]::new),
+                attributes.values().stream().filter(Objects::nonNull).toArray(MBeanAttributeInfo[]::new),
                 null,
                 null,
                 null,
