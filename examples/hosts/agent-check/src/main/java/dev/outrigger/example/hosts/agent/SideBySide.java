@@ -95,7 +95,7 @@ public final class SideBySide {
     /** Returns the differences that have no {@link Tolerance}, between the agent and the exporter before and after it. */
     public List<Difference> differences(Scrape before, Scrape agent, Scrape after) {
         return Difference.between(before, agent, after).stream()
-                .filter(difference -> !Tolerance.covers(difference))
+                .filter(difference -> !Tolerance.covers(exporter, difference))
                 .toList();
     }
 

@@ -1,33 +1,54 @@
 package dev.outrigger.example.hosts.agent;
 
 import dev.outrigger.example.hosts.agent.Fact.Kind;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Each difference from the exporter that the comparisons accept, with its reason. */
+/** Each difference from the exporter that all comparisons accept, with its reason. None is about a series of rules. */
 enum Tolerance {
 
     /** The agent also serves its own metrics, such as the results of its checks. */
-    OWN_METRICS(difference ->
-            difference.exporter() == null && difference.fact().name().startsWith("outrigger_")),
+    OWN_METRICS((version, it) -> it.exporter() == null && it.fact().name().startsWith("outrigger_")),
 
     /** These values describe the program that answers: how long it took, and what it has cached. */
-    VALUES_ABOUT_THE_SCRAPE(difference -> difference.fact().kind() == Kind.SERIES
-            && difference.fact().name().matches("jmx_scrape_(duration_seconds|cached_beans)")
-            && difference.exporter() != null
-            && difference.agent() != null),
+    VALUES_ABOUT_THE_SCRAPE((version, it) -> differsInValue(it, "jmx_scrape_(duration_seconds|cached_beans)")),
 
-    /** The labels say which program answers, and in which version. */
-    BUILD_INFO(difference ->
-            difference.fact().kind() == Kind.SERIES && difference.fact().name().equals("jmx_exporter_build_info"));
+    /** Each program counts the threads while its own threads are busy with the scrape. */
+    NUMBERS_OF_THREADS((version, it) -> differsInValue(it, "jvm_threads_(current|daemon|state)")),
 
-    private final Predicate<Difference> covers;
+    /** Each program adds up the collections since it began to listen to them. */
+    ALLOCATED_BYTES((version, it) -> differsInValue(it, "jvm_memory_pool_allocated_bytes_total")),
 
-    Tolerance(Predicate<Difference> covers) {
+    /** The labels say which program answers. As in 1.x, the type is "info" in OpenMetrics, where 0.20 has a gauge. */
+    BUILD_INFO((version, it) -> it.fact().name().matches("jmx_exporter_build(_info)?")
+            && (it.fact().kind() == Kind.SERIES || version == Exporter.V0_20_0)),
+
+    /** Help is for people, and the agent describes what it adds in its own words. */
+    HELP_OF_ADDED_METRICS((version, it) ->
+            it.fact().isAdded() && it.fact().kind() == Kind.HELP && it.exporter() != null && it.agent() != null),
+
+    /** A line {@code # UNIT} only repeats the end of the name, and changes no series. */
+    UNITS_OF_ADDED_METRICS((version, it) -> it.fact().isAdded() && it.fact().kind() == Kind.UNIT),
+
+    /** 0.20 says when it has created its own three counters. As 1.x, the agent does not. */
+    TIMES_OF_CREATION((version, it) -> version == Exporter.V0_20_0
+            && it.agent() == null
+            && it.fact().name().matches("(jmx_config_reload_(success|failure)|jvm_memory_pool_allocated_bytes)_created"));
+
+    private final BiPredicate<Exporter, Difference> covers;
+
+    Tolerance(BiPredicate<Exporter, Difference> covers) {
         this.covers = covers;
     }
 
-    static boolean covers(Difference difference) {
-        return Stream.of(values()).anyMatch(tolerance -> tolerance.covers.test(difference));
+    static boolean covers(Exporter version, Difference difference) {
+        return Stream.of(values()).anyMatch(tolerance -> tolerance.covers.test(version, difference));
+    }
+
+    private static boolean differsInValue(Difference difference, String names) {
+        return difference.fact().kind() == Kind.SERIES
+                && difference.fact().name().matches(names)
+                && difference.exporter() != null
+                && difference.agent() != null;
     }
 }
