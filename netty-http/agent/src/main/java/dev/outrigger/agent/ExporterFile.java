@@ -84,7 +84,7 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
         }
         for (String key : List.of("rules", "includeObjectNames", "whitelistObjectNames")) {
             if (root.has(key) && !root.hasValue(key)) {
-                root.warn(key, "The key '" + key + "' has no value, so it limits nothing. An empty list is [].");
+                root.warn(key, "The key '" + key + "' has no value, so it counts as absent. An empty list is [].");
             }
         }
     }
@@ -156,11 +156,11 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
     private static JmxRule rule(YamlMapping fields) {
         JmxRule.Builder rule = JmxRule.builder().origin(fields.origin());
         if (fields.has("pattern")) {
-            String pattern = textOrNull(fields, "pattern", fields::text);
+            String pattern = anyValue(fields, "pattern", fields::text);
             fields.at("pattern", () -> rule.pattern(pattern));
         }
         if (fields.has("value")) {
-            rule.value(textOrNull(fields, "value", fields::constant));
+            rule.value(anyValue(fields, "value", fields::constant));
         }
         fields.text("name").ifPresent(rule::name);
         fields.text("help").ifPresent(rule::help);
@@ -174,15 +174,18 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
         } else if (!type.equals("UNTYPED") && !type.equals("UNKNOWN")) {
             fields.warn("type", "The type '" + type + "' counts as UNTYPED. The others are GAUGE and COUNTER, in capitals.");
         }
-        return fields.at(rule::build);
+        JmxRule built = fields.at(rule::build);
+        built.warnings().forEach(fault -> fields.warn("The rule loses its samples. " + fault));
+        return built;
     }
 
     /** The exporter makes a text of whatever these keys have. Without such a key, the rule would give series that the exporter does not. */
-    private static String textOrNull(YamlMapping fields, String key, Function<String, Optional<?>> reader) {
+    private static String anyValue(YamlMapping fields, String key, Function<String, Optional<?>> reader) {
         if (fields.hasScalar(key)) {
             return reader.apply(key).orElseThrow().toString();
         }
-        fields.warn(key, "The key '" + key + "' has no text, so it counts as the word 'null'. Put its text in quotes.");
-        return "null";
+        String text = fields.source(key).startsWith("[") ? fields.source(key) : "null";
+        fields.warn(key, "The key '" + key + "' has no text, so it counts as '" + text + "'. Put its text in quotes.");
+        return text;
     }
 }

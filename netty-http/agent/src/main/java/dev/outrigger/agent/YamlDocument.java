@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -42,6 +43,9 @@ final class YamlDocument {
     /** More than the 3 million characters that the exporter reads. */
     private static final int MAX_BYTES = 16 << 20;
 
+    private static final Pattern JSON_START = Pattern.compile("\\uFEFF?\\s*\\{");
+    private static final Pattern INDENT = Pattern.compile("(?m)^\\h+");
+
     private final String name;
     private final String text;
     private final Set<Warning> warnings = new LinkedHashSet<>();
@@ -63,7 +67,9 @@ final class YamlDocument {
     YamlDocument(String name, byte[] content) {
         this.name = name;
         boolean utf16 = content.length > 0 && (content[0] == (byte) 0xFE || content[0] == (byte) 0xFF);
-        text = new String(content, utf16 ? UTF_16 : UTF_8);
+        String decoded = new String(content, utf16 ? UTF_16 : UTF_8);
+        // JSON may be indented with tabs, which YAML forbids.
+        text = JSON_START.matcher(decoded).lookingAt() ? INDENT.matcher(decoded).replaceAll(" ") : decoded;
         Node node = compose(text);
         if (node == null || node.getTag().equals(Tag.NULL)) {
             warn(1, "The file has no keys, so all MBeans are served under their default names.");
@@ -110,10 +116,8 @@ final class YamlDocument {
             return new Composer(new ParserImpl(new StreamReader(text), options), new Resolver(), options)
                     .getSingleNode();
         } catch (MarkedYAMLException e) {
-            // The message of the exception quotes the line, which may have a password.
             Mark mark = e.getProblemMark();
-            String context = e.getContext() == null ? "" : e.getContext() + ", ";
-            throw fault(mark.getLine() + 1, "Invalid YAML in column " + (mark.getColumn() + 1) + ": " + context + e.getProblem());
+            throw fault(mark.getLine() + 1, "Invalid YAML in column " + (mark.getColumn() + 1) + ": " + cause(e));
         } catch (ReaderException e) {
             String before = text.substring(0, Math.max(0, text.indexOf(e.getCodePoint())));
             throw fault(
@@ -122,6 +126,13 @@ final class YamlDocument {
         } catch (YAMLException e) {
             throw fault(1, "Cannot read the YAML: " + e.getMessage());
         }
+    }
+
+    /** Leaves out the line, which the message of the exception quotes, and the name of an alias or a tag. Each may be a password. */
+    private static String cause(MarkedYAMLException e) {
+        String problem = String.valueOf(e.getProblem()).replaceFirst("(?s)(undefined alias|tag handle|tag is not allowed):? .*", "$1");
+        String cause = (e.getContext() == null ? "" : e.getContext() + ", ") + problem + ".";
+        return problem.contains("escape") ? cause + " To keep a backslash, put the text in single quotes." : cause;
     }
 
     static int line(Node node) {

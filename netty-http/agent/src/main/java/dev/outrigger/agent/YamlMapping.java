@@ -169,6 +169,11 @@ final class YamlMapping {
         document.warn(lineOf(key), text);
     }
 
+    /** Adds a warning with the line of this mapping. */
+    void warn(String text) {
+        document.warn(line, text);
+    }
+
     /** Returns what a reader returns. If it refuses the value, that is only a warning. For keys whose value the exporter does not check. */
     <T> Optional<T> orWarn(String key, Function<String, Optional<T>> reader, String expected) {
         try {
