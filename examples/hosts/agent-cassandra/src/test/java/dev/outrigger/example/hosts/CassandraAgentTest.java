@@ -14,8 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class CassandraAgentTest {
@@ -70,10 +68,16 @@ final class CassandraAgentTest {
         awaitReported(node, "DRAINED");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"-Dcassandra.join_ring=false", "-Dcassandra.write_survey=true"})
-    void aNodeThatServesClientsOutsideTheRingIsDegradedUntilItJoins(String option) {
-        AgentNode node = processes.start("cassandra", server.with(option));
+    @Test
+    void aSeedInWriteSurveyModeIsDegraded() {
+        AgentNode node = processes.start("cassandra", server.with("-Dcassandra.write_survey=true"));
+        node.awaitReady();
+        node.staysReadyUntilDegradedBy("ring");
+    }
+
+    @Test
+    void aNodeThatServesClientsOutsideTheRingIsDegradedUntilItJoins() {
+        AgentNode node = processes.start("cassandra", server.with("-Dcassandra.join_ring=false"));
         node.awaitReady();
         node.staysReadyUntilDegradedBy("ring");
 

@@ -63,14 +63,28 @@ final class CombinedKafkaTest {
     }
 
     @Test
-    void aFailedLogDirectoryAndItsPartitionWithoutALeaderOnlyDegrade() throws Exception {
+    void aFailedLogDirectoryOnlyDegrades() throws Exception {
         AgentNode node = processes.start("kafka", server);
         node.awaitHealthy();
 
         Files.move(setup.logDirectory(0, 1), directory.resolve("lost"));
         Files.createFile(setup.logDirectory(0, 1));
         setup.createTopic(0, "on-both-disks", Map.of(0, List.of(0), 1, List.of(0)));
-        node.staysReadyUntilDegradedBy("log-directories", "partitions");
+        node.staysReadyUntilDegradedBy("log-directories");
+    }
+
+    @Test
+    void aPartitionWithoutALeaderDegradesTheNodeUntilItsBrokerReturns() throws Exception {
+        AgentNode node = processes.start("kafka", server);
+        Product broker = setup.format(1, "broker");
+        AgentNode other = processes.start("kafka", broker);
+        List.of(node, other).forEach(AgentNode::awaitHealthy);
+        setup.createTopic(0, "only-on-the-other", Map.of(0, List.of(1)));
+
+        other.process().kill();
+        node.staysReadyUntilDegradedBy("partitions");
+
+        List.of(processes.start("kafka", broker), node).forEach(AgentNode::awaitHealthy);
     }
 
     @Test
