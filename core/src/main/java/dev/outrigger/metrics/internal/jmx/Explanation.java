@@ -4,6 +4,7 @@ import dev.outrigger.metrics.internal.jmx.RuleBean.Layout;
 import dev.outrigger.metrics.internal.jmx.RuleBean.Reading;
 import dev.outrigger.metrics.internal.jmx.RuleFamily.Member;
 import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.FixedLabels;
 import dev.outrigger.metrics.internal.rules.Leaf;
 import dev.outrigger.metrics.internal.rules.Outcome;
 import dev.outrigger.metrics.internal.rules.Rule;
@@ -47,7 +48,7 @@ final class Explanation {
     /** @param position that in the layout, if the result is a series; otherwise -1 */
     private record Entry(String text, String result, int position) {}
 
-    private record Place(RuleBean bean, int position) {}
+    private record Place(Layout layout, int position) {}
 
     Explanation(ObjectName pattern, int found, RuleSet rules, JmxSelection selection) {
         this.pattern = pattern;
@@ -103,29 +104,31 @@ final class Explanation {
 
     private Map<Place, String> series(List<Section> sections, List<Layout> ofScrapes) {
         Map<ObjectName, Layout> layouts = new LinkedHashMap<>();
-        ofScrapes.forEach(layout -> layouts.put(layout.bean.name(), layout));
-        Map<RuleBean, Reading> readings = new HashMap<>();
+        ofScrapes.forEach(layout -> layouts.put(layout.bean, layout));
+        Map<Layout, Reading> readings = new HashMap<>();
         for (Section section : sections) {
             if (section.reading != null) {
                 layouts.put(section.name, section.reading.layout);
-                readings.put(section.reading.layout.bean, section.reading);
+                readings.put(section.reading.layout, section.reading);
             }
         }
         Map<Place, String> series = new HashMap<>();
         for (RuleFamily family : new RuleFamilies(rules.naming().namesOf020()).group(List.copyOf(layouts.values()))) {
-            for (Member member : family.members()) {
-                Reading reading = readings.get(member.bean());
+            for (int i = 0; i < family.members().size(); i++) {
+                Member member = family.members().get(i);
+                Reading reading = readings.get(member.layout());
                 if (reading != null) {
-                    String text = describe(family, member, reading.numbers[member.position()]);
-                    series.put(new Place(member.bean(), member.position()), text);
+                    String text = describe(family, i, reading.numbers[member.position()]);
+                    series.put(new Place(member.layout(), member.position()), text);
                 }
             }
         }
         return series;
     }
 
-    private static String describe(RuleFamily family, Member member, double number) {
-        String name = family.sampleName() + (member.labels().size() == 0 ? "" : member.labels());
+    private static String describe(RuleFamily family, int member, double number) {
+        FixedLabels labels = family.members().get(member).labels();
+        String name = family.sampleName() + (labels.size() == 0 ? "" : labels);
         String cause = family.causeOfLoss(member, number);
         String type = family.metadata().type().name().toLowerCase(Locale.ROOT).replace("unknown", "untyped");
         return shortened(cause == null ? "gives " + type + " " + name + " " + number : "loses " + name + ": " + cause);
@@ -205,7 +208,7 @@ final class Explanation {
             }
             for (Entry entry : entries) {
                 line("  " + entry.text);
-                String result = reading == null ? null : series.get(new Place(reading.layout.bean, entry.position));
+                String result = reading == null ? null : series.get(new Place(reading.layout, entry.position));
                 line("    " + entry.result + Objects.toString(result, ""));
             }
         }

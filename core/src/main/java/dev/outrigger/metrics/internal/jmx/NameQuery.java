@@ -23,7 +23,9 @@ final class NameQuery {
     /** Returns the names that match now, unless they are the known ones. Called once for each scrape. */
     Optional<Set<ObjectName>> changed(MBeanServer server, Set<ObjectName> known) {
         int count = server.getMBeanCount();
-        if (count == mbeanCount && scrapesLeft-- > 0 && known.stream().allMatch(server::isRegistered)) {
+        // An MBean that is not known can have made way for a new one. If all are known, that cannot happen unnoticed.
+        boolean recent = count == known.size() || scrapesLeft-- > 0;
+        if (count == mbeanCount && recent && known.stream().allMatch(server::isRegistered)) {
             return Optional.empty();
         }
         mbeanCount = count;

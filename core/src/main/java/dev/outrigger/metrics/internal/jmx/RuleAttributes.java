@@ -82,7 +82,9 @@ final class RuleAttributes {
         this.keys = keysOf(bean);
         this.listed = listed;
         this.uselessByType = uselessByType;
-        this.kind = new Kind(bean.getDomain(), bean.getKeyProperty("type"), null);
+        // Each call looks its kind up. With texts of its own for each MBean, that takes a tenth of a scrape.
+        String type = bean.getKeyProperty("type");
+        this.kind = new Kind(bean.getDomain().intern(), type == null ? null : type.intern(), null);
     }
 
     /** See {@link JmxBean#kind()}. For any thread. */

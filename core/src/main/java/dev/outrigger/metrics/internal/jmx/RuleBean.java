@@ -63,10 +63,10 @@ final class RuleBean {
     /** The series of an MBean in the order of its leaves. An MBean keeps its instance while they do not change. */
     static final class Layout {
 
-        final RuleBean bean;
+        final ObjectName bean;
         final List<Series> series;
 
-        private Layout(RuleBean bean, List<Series> series) {
+        private Layout(ObjectName bean, List<Series> series) {
             this.bean = bean;
             this.series = series;
         }
@@ -328,7 +328,7 @@ final class RuleBean {
         private Reading end() {
             Layout now = before;
             if (now == null || changed != null || size < expected.size()) {
-                now = new Layout(RuleBean.this, List.copyOf(changed == null ? expected.subList(0, size) : changed));
+                now = new Layout(name, List.copyOf(changed == null ? expected.subList(0, size) : changed));
                 layout = now;
             }
             if (unsettled != varies) {

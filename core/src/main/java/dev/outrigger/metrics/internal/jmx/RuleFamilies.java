@@ -1,5 +1,7 @@
 package dev.outrigger.metrics.internal.jmx;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.outrigger.metrics.internal.jmx.RuleBean.Layout;
 import dev.outrigger.metrics.internal.jmx.RuleBean.Loss;
 import dev.outrigger.metrics.internal.jmx.RuleBean.Reading;
@@ -9,9 +11,13 @@ import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.SampleLoss;
 import dev.outrigger.metrics.internal.rules.Outcome.Lost;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,13 +25,44 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Groups the series of all MBeans by name, and keeps each group until one of its MBeans has other series. For one thread at a time. */
 final class RuleFamilies {
 
     private final boolean namesOf020;
-    private SortedMap<String, RuleFamily> families = new TreeMap<>();
-    private List<Layout> grouped = List.of();
+
+    /** Replaced as a whole, so that a lack of memory cannot leave families that fit no layouts. */
+    private Grouping grouping = new Grouping(new Layout[0], new TreeMap<>());
+
+    /** The families of some layouts, and where their numbers are if those of all layouts are put in one array. */
+    private static final class Grouping {
+
+        final Layout[] layouts;
+        final SortedMap<String, RuleFamily> families;
+
+        /** For each layout, and then the end. */
+        final int[] offsets;
+
+        /** For each family and each of its members. */
+        final List<int[]> indexes = new ArrayList<>();
+
+        Grouping(Layout[] layouts, SortedMap<String, RuleFamily> families) {
+            this.layouts = layouts;
+            this.families = families;
+            this.offsets = new int[layouts.length + 1];
+            Map<Layout, Integer> starts = new IdentityHashMap<>(layouts.length);
+            for (int i = 0; i < layouts.length; i++) {
+                starts.put(layouts[i], offsets[i]);
+                offsets[i + 1] = offsets[i] + layouts[i].series.size();
+            }
+            for (RuleFamily family : families.values()) {
+                indexes.add(family.members().stream()
+                        .mapToInt(member -> requireNonNull(starts.get(member.layout())) + member.position())
+                        .toArray());
+            }
+        }
+    }
 
     RuleFamilies(boolean namesOf020) {
         this.namesOf020 = namesOf020;
@@ -33,12 +70,13 @@ final class RuleFamilies {
 
     /** Returns the families of some MBeans, sorted by name. Where it matters which series is the first, their order decides. */
     Collection<RuleFamily> group(List<Layout> layouts) {
-        if (!layouts.equals(grouped)) {
+        Layout[] now = layouts.toArray(new Layout[0]);
+        if (!Arrays.equals(now, grouping.layouts)) {
             Map<String, List<Member>> members = new HashMap<>();
-            for (Layout layout : changes(layouts)) {
+            for (Layout layout : changes(now)) {
                 layout.series.forEach(series -> members.computeIfAbsent(series.name(), name -> new ArrayList<>()));
             }
-            for (Layout layout : layouts) {
+            for (Layout layout : now) {
                 for (int i = 0; i < layout.series.size(); i++) {
                     List<Member> family = members.get(layout.series.get(i).name());
                     if (family != null) {
@@ -46,40 +84,49 @@ final class RuleFamilies {
                     }
                 }
             }
-            // A copy, so that a lack of memory cannot leave families whose positions fit no layout.
-            SortedMap<String, RuleFamily> now = new TreeMap<>(families);
+            SortedMap<String, RuleFamily> families = new TreeMap<>(grouping.families);
             members.forEach((name, found) ->
-                    now.compute(name, (same, old) -> found.isEmpty() ? null : new RuleFamily(found, namesOf020)));
-            families = now;
-            grouped = layouts;
+                    families.compute(name, (same, old) -> found.isEmpty() ? null : new RuleFamily(found, namesOf020)));
+            grouping = new Grouping(now, families);
         }
-        return families.values();
+        return grouping.families.values();
     }
 
     /**
-     * Returns the families of one scrape, and then its losses: one for each rule and cause. The caller may change the list.
+     * Returns the families of one scrape, and its losses: one for each rule and cause. The caller may change the list.
      *
      * @param layouts also those of MBeans that were not read, so that the types and labels of the others do not change
+     * @param readings for each layout its reading, or null
      */
-    List<Collected> fill(List<Layout> layouts, Map<RuleBean, Reading> readings) {
+    List<Collected> fill(List<Layout> layouts, List<@Nullable Reading> readings) {
+        Collection<RuleFamily> families = group(layouts);
         List<Collected> collected = new ArrayList<>();
         Map<Lost, List<Loss>> byCause = new LinkedHashMap<>();
         Consumer<Loss> losses = loss ->
                 byCause.computeIfAbsent(loss.lost(), any -> new ArrayList<>()).add(loss);
-        for (RuleFamily family : group(layouts)) {
-            family.fill(readings, losses).ifPresent(collected::add);
+        int[] offsets = grouping.offsets;
+        double[] numbers = new double[offsets[layouts.size()]];
+        BitSet read = new BitSet(numbers.length);
+        for (int i = 0; i < readings.size(); i++) {
+            Reading reading = readings.get(i);
+            if (reading != null) {
+                System.arraycopy(reading.numbers, 0, numbers, offsets[i], offsets[i + 1] - offsets[i]);
+                read.set(offsets[i], offsets[i + 1]);
+                reading.losses.forEach(losses);
+                reading.faults.forEach(collected::add);
+            }
         }
-        for (Reading reading : readings.values()) {
-            reading.losses.forEach(losses);
-            reading.faults.forEach(collected::add);
+        Iterator<int[]> indexes = grouping.indexes.iterator();
+        for (RuleFamily family : families) {
+            family.fill(indexes.next(), numbers, read, losses).ifPresent(collected::add);
         }
         byCause.values().forEach(all -> collected.add(failure(all)));
         return collected;
     }
 
     /** Returns the layouts that have come or gone. */
-    private Set<Layout> changes(List<Layout> layouts) {
-        Set<Layout> changes = new HashSet<>(grouped);
+    private Set<Layout> changes(Layout[] layouts) {
+        Set<Layout> changes = new HashSet<>(Arrays.asList(grouping.layouts));
         for (Layout layout : layouts) {
             if (!changes.remove(layout)) {
                 changes.add(layout);

@@ -2,8 +2,8 @@ package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleSuffix;
+import dev.outrigger.metrics.internal.jmx.RuleBean.Layout;
 import dev.outrigger.metrics.internal.jmx.RuleBean.Loss;
-import dev.outrigger.metrics.internal.jmx.RuleBean.Reading;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.FixedLabels;
 import dev.outrigger.metrics.internal.model.Metadata;
@@ -12,14 +12,12 @@ import dev.outrigger.metrics.internal.model.Samples;
 import dev.outrigger.metrics.internal.model.SuffixSet;
 import dev.outrigger.metrics.internal.rules.Outcome.Lost;
 import dev.outrigger.metrics.internal.rules.Series;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -43,24 +41,32 @@ final class RuleFamily {
     /** Sorted by their labels. */
     private final List<Member> members;
 
+    /** Those of the members. A scrape does not visit the members, which are scattered over the heap. */
+    private final FixedLabels[] labels;
+
+    /** The members that have the labels of an earlier one. */
+    private final BitSet repeated = new BitSet();
+
     /**
      * A series of the family.
      *
-     * @param position that in the layout of its MBean
+     * @param position that in the layout
      * @param labels those that are served
-     * @param repeated whether an earlier member has the same labels
      */
-    record Member(RuleBean bean, int position, Series series, FixedLabels labels, boolean repeated) {
+    record Member(Layout layout, int position, FixedLabels labels) {
 
-        static Member of(RuleBean.Layout layout, int position) {
-            Series series = layout.series.get(position);
-            return new Member(layout.bean, position, series, series.labels(), false);
+        static Member of(Layout layout, int position) {
+            return new Member(layout, position, layout.series.get(position).labels());
+        }
+
+        Series series() {
+            return layout.series.get(position);
         }
     }
 
     /** @param found at least one; the first gives the help */
     RuleFamily(List<Member> found, boolean namesOf020) {
-        Series first = found.get(0).series;
+        Series first = found.get(0).series();
         MetricType type = namesOf020 ? typeIn020(first) : commonType(found);
         this.metadata = Metadata.of(first.name(), type, first.help(), "");
         this.origin = first.rule().origin();
@@ -68,14 +74,15 @@ final class RuleFamily {
         this.reserved = ScrapeStatus.has(first.name());
         boolean needsObjectName =
                 !namesOf020 && found.stream().map(Member::labels).distinct().count() < found.size();
-        Set<FixedLabels> taken = new HashSet<>();
-        List<Member> all = new ArrayList<>(found.size());
-        for (Member each : found) {
-            FixedLabels labels = needsObjectName ? withObjectName(each.series) : each.labels;
-            all.add(new Member(each.bean, each.position, each.series, labels, !taken.add(labels)));
+        this.members = found.stream()
+                .map(each ->
+                        needsObjectName ? new Member(each.layout, each.position, withObjectName(each.series())) : each)
+                .sorted(Comparator.comparing(member -> member.labels.text(), Arrays::compare))
+                .toList();
+        this.labels = members.stream().map(Member::labels).toArray(FixedLabels[]::new);
+        for (int i = 1; i < labels.length; i++) {
+            repeated.set(i, labels[i].equals(labels[i - 1]));
         }
-        all.sort(Comparator.comparing(member -> member.labels.text(), Arrays::compare));
-        this.members = all;
     }
 
     Metadata metadata() {
@@ -91,31 +98,35 @@ final class RuleFamily {
         return metadata.nameOf(Metadata.suffixOf(metadata.type()));
     }
 
-    /** Returns why a sample is not served, or null if it is. */
+    /** Returns why the sample of a member is not served, or null if it is. */
     @Nullable
-    String causeOfLoss(Member member, double number) {
+    String causeOfLoss(int member, double number) {
         if (reserved) {
             return RESERVED;
-        } else if (member.repeated) {
+        } else if (repeated.get(member)) {
             return REPEATED;
         }
         // Version 0.20 serves such a sample, and so do the text format and, as unknown, OpenMetrics.
         return number < 0 && metadata.type() == MetricType.COUNTER && !namesOf020 ? NEGATIVE : null;
     }
 
-    /** Returns the samples of the MBeans that were read, if there are any. */
-    Optional<Family> fill(Map<RuleBean, Reading> readings, Consumer<Loss> losses) {
-        Numbers numbers = new Numbers(members.size());
-        for (Member member : members) {
-            Reading reading = readings.get(member.bean);
+    /**
+     * Returns the samples of one scrape, if there are any.
+     *
+     * @param indexes for each member, the place of its number in {@code all}
+     * @param read the places whose MBeans were read
+     */
+    Optional<Family> fill(int[] indexes, double[] all, BitSet read, Consumer<Loss> losses) {
+        Numbers numbers = new Numbers(indexes.length);
+        for (int i = 0; i < indexes.length; i++) {
             // In version 0.20, rules rely on the first duplicate being kept. That is no error.
-            if (reading != null && !(member.repeated && namesOf020)) {
-                double number = reading.numbers[member.position];
-                String cause = causeOfLoss(member, number);
+            if (read.get(indexes[i]) && !(namesOf020 && repeated.get(i))) {
+                String cause = causeOfLoss(i, all[indexes[i]]);
                 if (cause == null) {
-                    numbers.add(member.labels, number);
+                    numbers.add(labels[i], all[indexes[i]]);
                 } else {
-                    losses.accept(new Loss(new Lost(member.series.rule(), cause), member.series.leaf()));
+                    Series series = members.get(i).series();
+                    losses.accept(new Loss(new Lost(series.rule(), cause), series.leaf()));
                 }
             }
         }
@@ -124,8 +135,8 @@ final class RuleFamily {
     }
 
     private static MetricType commonType(List<Member> found) {
-        MetricType type = found.get(0).series.type();
-        return found.stream().allMatch(member -> member.series.type() == type) ? type : MetricType.UNKNOWN;
+        MetricType type = found.get(0).series().type();
+        return found.stream().allMatch(member -> member.series().type() == type) ? type : MetricType.UNKNOWN;
     }
 
     /** Version 0.20 declares the counter {@code x_total} and then serves {@code x}, which has no type for a scraper. */
@@ -136,30 +147,30 @@ final class RuleFamily {
     }
 
     private static FixedLabels withObjectName(Series series) {
-        SortedMap<String, String> labels = new TreeMap<>(Map.of(OBJECT_NAME, series.objectName()));
+        SortedMap<String, String> all = new TreeMap<>(Map.of(OBJECT_NAME, series.objectName()));
         for (int i = 0; i < series.labels().size(); i++) {
-            labels.put(series.labels().name(i), series.labels().value(i));
+            all.put(series.labels().name(i), series.labels().value(i));
         }
-        return FixedLabels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
+        return FixedLabels.of(List.copyOf(all.keySet()), List.copyOf(all.values()));
     }
 
     /** The samples of one scrape. They are not typed, so that OpenMetrics serves a counter that is NaN as unknown. */
     private final class Numbers implements Samples {
 
         private final SampleSuffix suffix = Metadata.suffixOf(metadata.type());
-        private final FixedLabels[] labels;
+        private final FixedLabels[] served;
         private final double[] values;
         private int size;
         private boolean onlyCounts = true;
 
         Numbers(int capacity) {
-            this.labels = new FixedLabels[capacity];
+            this.served = new FixedLabels[capacity];
             this.values = new double[capacity];
         }
 
         void add(FixedLabels series, double value) {
             onlyCounts &= value >= 0;
-            labels[size] = series;
+            served[size] = series;
             values[size++] = value;
         }
 
@@ -172,7 +183,7 @@ final class RuleFamily {
                 protected boolean readStep() {
                     boolean more = next < Numbers.this.size;
                     if (more) {
-                        add(suffix, labels[next], values[next]);
+                        add(suffix, served[next], values[next]);
                         next++;
                     }
                     return more;

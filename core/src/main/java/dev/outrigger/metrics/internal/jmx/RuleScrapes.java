@@ -10,9 +10,9 @@ import dev.outrigger.metrics.internal.model.SampleLoss;
 import dev.outrigger.metrics.internal.rules.Rule;
 import dev.outrigger.metrics.internal.rules.RuleSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +47,8 @@ final class RuleScrapes {
     /** Guarded by itself. */
     private final RuleFamilies families;
 
-    /** Never changed, only replaced. Only {@link #begin} writes this and the next two fields. */
-    private volatile Map<ObjectName, BeanCall> known = Map.of();
+    /** Never changed, only replaced. Only the first call of a scrape writes this and the next two fields. */
+    private volatile Map<ObjectName, Tracked> known = Map.of();
 
     private List<BeanCall> oldestFirst = List.of();
     private long changes;
@@ -60,11 +60,11 @@ final class RuleScrapes {
     sealed interface Part {}
 
     /** The value of the first call of a scrape. */
-    record Start(RuleScrapes scrapes, Map<ObjectName, BeanCall> beans, long nanos) implements Part {}
+    record Start(RuleScrapes scrapes, Collection<Tracked> beans, long nanos) implements Part {}
 
-    private record Read(Reading reading) implements Part {}
+    private record Read(int position, Reading reading) implements Part {}
 
-    private record Late(BeanCall call, boolean unplanned) implements Part {}
+    private record Late(long arrival, boolean unplanned) implements Part {}
 
     RuleScrapes(RuleSet rules, JmxSelection selection) {
         this.rules = rules;
@@ -78,9 +78,14 @@ final class RuleScrapes {
         return rules == other;
     }
 
-    /** Ends the planning that goes on after a scrape. */
+    /** Ends the planning that goes on after a scrape, and lets go of the plans, which a call that hangs would keep. */
     void replace() {
         replaced = true;
+        known = Map.of();
+        oldestFirst = List.of();
+        synchronized (families) {
+            families.group(List.of());
+        }
     }
 
     boolean hasMatched(Rule rule) {
@@ -90,7 +95,7 @@ final class RuleScrapes {
     /** Returns the latest series of each MBean that was read. */
     List<Layout> layouts() {
         return known.values().stream()
-                .map(call -> call.bean.layout())
+                .map(tracked -> tracked.bean.layout())
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -99,42 +104,46 @@ final class RuleScrapes {
     HostCall.Result<Part> begin(MBeanServer server, long nanos) {
         query.changed(server, known.keySet()).ifPresent(names -> {
             changes++;
-            Map<ObjectName, BeanCall> before = known;
-            Map<ObjectName, BeanCall> present = new LinkedHashMap<>();
+            Map<ObjectName, Tracked> before = known;
+            Map<ObjectName, Tracked> present = new LinkedHashMap<>();
+            List<BeanCall> calls = new ArrayList<>(names.size());
             for (ObjectName name : names) {
-                BeanCall call = before.get(name);
-                present.put(name, call == null ? new BeanCall(name, server, changes) : call);
+                Tracked tracked = Objects.requireNonNullElseGet(before.get(name), () -> track(name));
+                present.put(name, tracked);
+                calls.add(new BeanCall(tracked, calls.size(), server));
             }
             // To plan new MBeans must not take the time of the others.
-            oldestFirst = present.values().stream()
-                    .sorted(Comparator.comparingLong(call -> call.arrival))
-                    .toList();
+            calls.sort(Comparator.comparingLong(call -> call.tracked.arrival));
+            oldestFirst = calls;
             known = present;
         });
-        return new HostCall.Result<>(List.of(new Start(this, known, nanos)), oldestFirst);
+        return new HostCall.Result<>(List.of(new Start(this, known.values(), nanos)), oldestFirst);
     }
 
     /** Returns the families of a scrape. Runs no code of the host. For any thread. */
     List<Collected> end(Start start, List<Part> parts) {
-        Map<RuleBean, Reading> readings = new IdentityHashMap<>(parts.size());
+        @Nullable Reading[] byPosition = new Reading[start.beans.size()];
         long firstUnplanned = Long.MAX_VALUE;
         boolean complete = true;
         for (Part part : parts) {
             if (part instanceof Read read) {
-                readings.put(read.reading.layout.bean, read.reading);
+                byPosition[read.position] = read.reading;
             } else if (part instanceof Late late) {
                 complete = false;
-                firstUnplanned = late.unplanned ? Math.min(firstUnplanned, late.call.arrival) : firstUnplanned;
+                firstUnplanned = late.unplanned ? Math.min(firstUnplanned, late.arrival) : firstUnplanned;
             }
         }
         List<Layout> layouts = new ArrayList<>(start.beans.size());
+        List<@Nullable Reading> readings = new ArrayList<>(start.beans.size());
+        int position = 0;
         int planned = 0;
-        for (BeanCall call : start.beans.values()) {
-            Reading reading = readings.get(call.bean);
-            Layout layout = reading == null ? call.bean.layout() : reading.layout;
+        for (Tracked tracked : start.beans) {
+            Reading reading = byPosition[position++];
+            Layout layout = reading == null ? tracked.bean.layout() : reading.layout;
             planned += layout == null ? 0 : 1;
-            if (layout != null && call.admit(firstUnplanned) && !layout.series.isEmpty()) {
+            if (layout != null && tracked.admit(firstUnplanned)) {
                 layouts.add(layout);
+                readings.add(reading);
             }
         }
         List<Collected> collected;
@@ -166,6 +175,10 @@ final class RuleScrapes {
         return names;
     }
 
+    private Tracked track(ObjectName name) {
+        return new Tracked(new RuleBean(name, rules, selection, this::noteMatch, null), changes);
+    }
+
     private PossibleNames possibleNames(NameFilter filter) {
         PossibleNames names = latestNames;
         if (names == null || !names.isFor(filter)) {
@@ -181,21 +194,46 @@ final class RuleScrapes {
         }
     }
 
-    /** The call for one MBean, in all scrapes. */
-    final class BeanCall implements HostCall<Part> {
+    /** An MBean for as long as it is registered. */
+    static final class Tracked {
 
         private final RuleBean bean;
-        private final MBeanServer server;
 
         /** Equal for MBeans that were found together, and greater for later ones. */
         private final long arrival;
 
         private volatile boolean served;
 
-        private BeanCall(ObjectName name, MBeanServer server, long arrival) {
-            this.bean = new RuleBean(name, rules, selection, RuleScrapes.this::noteMatch, null);
-            this.server = server;
+        private Tracked(RuleBean bean, long arrival) {
+            this.bean = bean;
             this.arrival = arrival;
+        }
+
+        /** Returns whether its series are served. They are from the first scrape on that has no unplanned MBean as old. */
+        private boolean admit(long firstUnplanned) {
+            if (!served && arrival < firstUnplanned) {
+                served = true;
+            }
+            return served;
+        }
+    }
+
+    /** The call for one MBean, in all scrapes that have the same MBeans. */
+    private final class BeanCall implements HostCall<Part> {
+
+        private final Tracked tracked;
+        private final RuleBean bean;
+
+        /** That among the MBeans of the scrape. */
+        private final int position;
+
+        private final MBeanServer server;
+
+        BeanCall(Tracked tracked, int position, MBeanServer server) {
+            this.tracked = tracked;
+            this.bean = tracked.bean;
+            this.position = position;
+            this.server = server;
         }
 
         @Override
@@ -230,20 +268,12 @@ final class RuleScrapes {
         public Optional<Part> ifLate(boolean started) {
             return started && !bean.isPlanning()
                     ? Optional.empty()
-                    : Optional.of(new Late(this, started || bean.layout() == null));
+                    : Optional.of(new Late(tracked.arrival, started || bean.layout() == null));
         }
 
         @Override
         public Result<Part> run() {
-            return Result.of(List.of(new Read(bean.read(server))));
-        }
-
-        /** Returns whether its series are served. They are from the first scrape on that has no unplanned MBean as old. */
-        private boolean admit(long firstUnplanned) {
-            if (!served && arrival < firstUnplanned) {
-                served = true;
-            }
-            return served;
+            return Result.of(List.of(new Read(position, bean.read(server))));
         }
     }
 }
