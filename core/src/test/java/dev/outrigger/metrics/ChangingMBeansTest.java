@@ -11,10 +11,12 @@ import java.lang.ref.Reference;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
+import javax.management.openmbean.CompositeData;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -47,6 +49,39 @@ class ChangingMBeansTest {
         reporter.publishEntry("KiB of heap after scrapes", heapKiB.toString());
         // Six bytes for each of the rows that only the lasting MBeans had would be more.
         assertThat(heapKiB.get(1_000)).as("%s", heapKiB).isLessThan(heapKiB.get(100) + 2_048);
+    }
+
+    @Test
+    void withRulesTheHeapIsFlatWhileMBeansRowsAndRulesChange(TestReporter reporter) throws Exception {
+        RuledMBeans ruled = new RuledMBeans();
+        AtomicReference<JmxRules> rules = new AtomicReference<>();
+        ruled.serve(ruled.all.withRules(rules::get));
+        MapMBean lasting = ruled.add("a:type=Lasting");
+        Map<Integer, Long> heapKiB = new LinkedHashMap<>();
+        for (int scrape = 1; scrape <= 600; scrape++) {
+            if (scrape == 1 || scrape > 550) {
+                rules.set(RuledMBeans.rules(JmxRule.builder()).build());
+            }
+            CompositeData[] rows = new CompositeData[LASTING];
+            for (int i = 0; i < LASTING; i++) {
+                if (scrape > 1) {
+                    ruled.server.unregisterMBean(name(i, scrape - 1));
+                }
+                ruled.add(name(i, scrape).toString(), "N" + scrape + "x" + i, 1);
+                rows[i] = RuledMBeans.composite("query", i + "-" + scrape, "value", 1);
+            }
+            lasting.values.put("Rows", RuledMBeans.table("query", rows));
+            assertThat(ruled.samples()).hasSize(2 * LASTING);
+            if (scrape % 50 == 0) {
+                heapKiB.put(scrape, liveKiB());
+            }
+        }
+        Reference.reachabilityFence(ruled);
+        reporter.publishEntry("KiB of heap after scrapes", heapKiB.toString());
+        // Twelve bytes for each of the rows, or for each of the MBeans, would be more.
+        assertThat(List.of(heapKiB.get(550), heapKiB.get(600)))
+                .as("%s", heapKiB)
+                .allMatch(kib -> kib < heapKiB.get(100) + 1_024);
     }
 
     /** The serial collector leaves some garbage in three of four full collections. */
