@@ -219,6 +219,22 @@
                                         <exclude>**/JvmMemoryPoolAllocationMetrics*</exclude>
                                     </excludes>
                                 </filter>
+                                <!-- The agent only parses YAML. What writes it, or makes objects of it, stays out. -->
+                                <filter>
+                                    <artifact>org.yaml:snakeyaml</artifact>
+                                    <excludes>
+                                        <exclude>**/snakeyaml/Yaml*</exclude>
+                                        <exclude>**/snakeyaml/TypeDescription*</exclude>
+                                        <exclude>**/constructor/**</exclude>
+                                        <exclude>**/emitter/**</exclude>
+                                        <exclude>**/env/**</exclude>
+                                        <exclude>**/extensions/**</exclude>
+                                        <exclude>**/internal/**</exclude>
+                                        <exclude>**/introspector/**</exclude>
+                                        <exclude>**/representer/**</exclude>
+                                        <exclude>**/serializer/**</exclude>
+                                    </excludes>
+                                </filter>
                             </filters>
                             <transformers>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
