@@ -127,6 +127,17 @@ class RuleLeavesTest {
     }
 
     @Test
+    void aValueOfMoreThan32LevelsCostsOnlyItself() throws Exception {
+        Object deep = 1;
+        for (int i = 0; i < 33; i++) {
+            deep = composite("in", deep);
+        }
+        beans.add("m:type=M", "Deep", deep, "Good", 1);
+        beans.serve(rules(JmxRule.builder()));
+        assertThat(beans.scrape()).contains("\nm_M_Good 1\n", errors(1)).doesNotContain("Deep");
+    }
+
+    @Test
     void theFlightRecorderAndTheLongTextsOfTheRuntimeAreNotRead() throws Exception {
         beans.add("jdk.management.jfr:type=FlightRecorder", "A", counted(1));
         beans.add(
