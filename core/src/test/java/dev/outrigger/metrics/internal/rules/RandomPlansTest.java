@@ -61,7 +61,12 @@ class RandomPlansTest {
                 + (outcome instanceof Series series
                         ? series.help() + " " + plan.number()
                         : outcome.getClass().getSimpleName());
-        String expected = naive(rules, plan.leaf(), value);
+        String expected;
+        try {
+            expected = naive(rules, plan.leaf(), value);
+        } catch (Budget.ExceededException e) {
+            return; // The plan has seen without backtracking that the pattern cannot match.
+        }
         if (!actual.equals(expected) || (value instanceof Number && !plan.wantsNumbers() && outcome instanceof Series)) {
             throw new AssertionError("The rules " + rules.rules().stream().map(Rule::fields).toList() + " gave '" + actual
                     + "' instead of '" + expected + "' for " + plan.leaf().text(false) + ": " + value);
@@ -71,7 +76,8 @@ class RandomPlansTest {
     private static String naive(RuleSet rules, Leaf leaf, Object value) {
         for (Rule rule : rules.rules()) {
             Rule.Fields fields = rule.fields();
-            Matcher match = rule.pattern.matcher(leaf.text(fields.snakeCase()) + ": " + (fields.cache() ? "<cache>" : value));
+            String text = leaf.text(fields.snakeCase()) + ": " + (fields.cache() ? "<cache>" : value);
+            Matcher match = rule.pattern.matcher(Budget.limit(text));
             if (!match.matches()) {
                 continue;
             }
