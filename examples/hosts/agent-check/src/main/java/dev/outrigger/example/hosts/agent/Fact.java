@@ -17,7 +17,7 @@ public record Fact(Kind kind, String name, String labels) {
 
     /** Returns whether the agent or the exporter adds this fact to those that the rules make. */
     public boolean isAdded() {
-        return name.matches("(jvm|process|jmx|outrigger)_.*");
+        return name.matches("jvm|(jvm|process|jmx|outrigger)_.*");
     }
 
     @Override
