@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -122,7 +123,7 @@ final class YamlDocument {
             String before = text.substring(0, Math.max(0, text.indexOf(e.getCodePoint())));
             throw fault(
                     before.split("\n", -1).length,
-                    String.format("YAML does not allow the character U+%04X. Remove it.", e.getCodePoint()));
+                    String.format(Locale.ROOT, "YAML does not allow the character U+%04X. Remove it.", e.getCodePoint()));
         } catch (YAMLException e) {
             throw fault(1, "Cannot read the YAML: " + e.getMessage());
         }

@@ -72,7 +72,7 @@ class ExporterSwapIT {
     }
 
     @Test
-    void allThatElseKeepsTheAgentFromStartingIsAWarning() throws IOException {
+    void aRuntimeThatTheAgentCannotUseOnlyGetsAWarning() throws IOException {
         List<String> options = List.of("--limit-modules=java.base,java.instrument", agent(0, "{}"));
 
         Running.Outcome outcome = Running.toEnd(host(options).stream()
