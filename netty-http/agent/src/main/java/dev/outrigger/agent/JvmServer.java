@@ -34,6 +34,7 @@ final class JvmServer extends ReadOnlyServer {
     static final JvmServer INSTANCE = new JvmServer();
 
     private final Map<ObjectName, QuietMXBean> mbeans = new HashMap<>();
+    private final Set<String> domains = new HashSet<>();
 
     private JvmServer() {
         for (Class<? extends PlatformManagedObject> type : ManagementFactory.getPlatformManagementInterfaces()) {
@@ -43,6 +44,7 @@ final class JvmServer extends ReadOnlyServer {
                 }
             }
         }
+        mbeans.keySet().forEach(name -> domains.add(name.getDomain()));
     }
 
     /** Rules see the keys in the order of registration, and the platform registers the canonical name. */
@@ -58,6 +60,9 @@ final class JvmServer extends ReadOnlyServer {
     public Set<ObjectName> queryNames(@Nullable ObjectName pattern, @Nullable QueryExp query) {
         if (query != null) {
             throw new UnsupportedOperationException("The agent selects MBeans only by their names");
+        }
+        if (pattern != null && !pattern.isDomainPattern() && !domains.contains(pattern.getDomain())) {
+            return Set.of(); // Each check asks every second.
         }
         Set<ObjectName> names = new HashSet<>();
         for (ObjectName name : mbeans.keySet()) {
