@@ -26,7 +26,7 @@ final class ConfiguredChecks {
             CheckOptions.readiness().interval(Duration.ofSeconds(1)).timeout(Duration.ofSeconds(5));
 
     /** No traffic depends on a check that only degrades, and some are costly: Kafka visits all its partitions for one. */
-    private static final Duration DEGRADED_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration DEGRADED_INTERVAL = Duration.ofSeconds(5);
 
     private static final String PREFIX = "check-";
     private static final String COMPARISONS =
