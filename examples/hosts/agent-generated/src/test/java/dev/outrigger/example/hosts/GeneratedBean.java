@@ -4,11 +4,15 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import javax.management.MalformedObjectNameException;
+import javax.management.ObjectName;
 
 /**
  * An MBean of a case, which has a few steps. Few words make up the names, so that series often collide.
@@ -34,9 +38,24 @@ record GeneratedBean(String domain, List<Map.Entry<String, String>> keys, List<P
     record Property(String name, String description, long seed, int change, boolean readable, boolean negatives) {
 
         Object value(int step) {
-            long shape = change == 0 ? seed + step : seed;
-            long content = change < 6 ? ~seed + step : ~seed;
-            return new GeneratedValues(shape, content, negatives).next();
+            long shape = seed;
+            for (int before = 0; before < step && change == 0 && !mayBePaused(value(shape, before)); before++) {
+                shape++;
+            }
+            return value(shape, step);
+        }
+
+        private Object value(long shape, int step) {
+            return new GeneratedValues(shape, change < 6 ? ~seed + step : ~seed, negatives).next();
+        }
+
+        /**
+         * An accepted difference: the agent does not read a number that no rule matches, or an array. So it notices
+         * only many scrapes later if the attribute turns into something else.
+         */
+        private static boolean mayBePaused(Object value) {
+            Object inner = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+            return inner instanceof Number || inner instanceof Date || inner instanceof Object[] || inner instanceof long[];
         }
     }
 
@@ -44,9 +63,9 @@ record GeneratedBean(String domain, List<Map.Entry<String, String>> keys, List<P
     static List<GeneratedBean> of(long seed) {
         Choices choices = new Choices(seed);
         boolean negatives = hasNegatives(seed);
-        Map<String, GeneratedBean> beans = new TreeMap<>();
-        for (GeneratedBean bean : choices.some(1, 6, () -> next(choices, negatives))) {
-            beans.put(bean.name(), bean);
+        Map<Integer, GeneratedBean> beans = new TreeMap<>();
+        for (GeneratedBean bean : choices.some(1, 7, () -> next(choices, negatives))) {
+            beans.put(bean.bucket(), bean);
         }
         return List.copyOf(beans.values());
     }
@@ -82,6 +101,20 @@ record GeneratedBean(String domain, List<Map.Entry<String, String>> keys, List<P
 
     String name() {
         return keys.stream().map(key -> key.getKey() + "=" + key.getValue()).collect(joining(",", domain + ":", ""));
+    }
+
+    /**
+     * An accepted difference: both programs take the MBeans in the order of a hash table, but within one bucket their
+     * orders differ. That decides the help of a family, and the duplicate that 0.20 keeps. So a case has one MBean in each
+     * bucket of the smallest table.
+     */
+    private int bucket() {
+        try {
+            int hash = new ObjectName(name()).hashCode();
+            return (hash ^ (hash >>> 16)) & 15;
+        } catch (MalformedObjectNameException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     String describe(int step) {

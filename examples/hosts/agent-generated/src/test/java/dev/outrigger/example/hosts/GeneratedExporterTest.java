@@ -92,8 +92,12 @@ final class GeneratedExporterTest {
     private List<Difference> compare(long seed, Format format) {
         Scrape agent = both.scrapeAgent(format);
         Optional<Scrape> exporter = both.scrapeExporter(format);
-        // In 1.x, jmx_scrape_error describes the scrape before.
-        if (exporter.isEmpty() || both.scrapeExporter(format).orElseThrow().value("jmx_scrape_error") > 0) {
+        // The MBeans stand still during a step, so one scrape of the exporter is enough.
+        List<Difference> differences = exporter.stream()
+                .flatMap(scrape -> both.differences(scrape, agent, scrape).stream())
+                .filter(difference -> !difference.fact().isAdded())
+                .toList();
+        if (exporter.isEmpty() || (!differences.isEmpty() && hasEndedHalfway(format))) {
             failedInExporter++;
             return List.of();
         }
@@ -103,10 +107,12 @@ final class GeneratedExporterTest {
                 .containsOnly(0.0);
         compared++;
         series += exporter.get().seriesOfRules().size();
-        // The MBeans stand still during a step, so one scrape of the exporter is enough.
-        return both.differences(exporter.get(), agent, exporter.get()).stream()
-                .filter(difference -> !difference.fact().isAdded())
-                .toList();
+        return differences;
+    }
+
+    /** Scrapes again, because in 1.x this metric describes the scrape before. */
+    private boolean hasEndedHalfway(Format format) {
+        return both.scrapeExporter(format).orElseThrow().value("jmx_scrape_error") > 0;
     }
 
     private static String describe(long seed, int step) {

@@ -1,17 +1,16 @@
 package dev.outrigger.example.hosts.agent;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.outrigger.example.hosts.agent.Fact.Kind;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The answer to a scrape, without what a client ignores: the order of lines and labels, and the spelling of numbers.
+ * The answer to a scrape, without what a client ignores: the order of lines and labels, the spelling of numbers, the
+ * sign of zero, and an empty help.
  *
  * @param facts the value of each fact; those of a fact that is served twice are joined, so that it equals no single one
  */
@@ -19,8 +18,9 @@ public record Scrape(Map<Fact, String> facts) {
 
     private static final Pattern COMMENT = Pattern.compile("# (TYPE|HELP|UNIT) (\\S+) ?(.*)", Pattern.DOTALL);
     private static final Pattern SERIES = Pattern.compile("([a-zA-Z_:][\\w:]*)(?:\\{(.*)})? (\\S+)", Pattern.DOTALL);
-    private static final Pattern LABEL = Pattern.compile("\\G([\\w:]+=\"(?:[^\"\\\\]++|\\\\.)*+\")(?:,|$)");
+    private static final Pattern LABEL = Pattern.compile("\\G((\\w+)=\"(?:[^\"\\\\]++|\\\\.)*+\")(?:,|$)");
 
+    /** @throws IllegalArgumentException if Prometheus would refuse a line, and with it the whole scrape */
     static Scrape parse(String body) {
         Map<Fact, String> facts = new LinkedHashMap<>();
         for (String line : body.split("\n")) {
@@ -29,7 +29,9 @@ public record Scrape(Map<Fact, String> facts) {
                 add(facts, new Fact(Kind.valueOf(comment.group(1)), comment.group(2), ""), comment.group(3));
             } else if (!line.equals("# EOF")) {
                 Matcher series = SERIES.matcher(line);
-                assertThat(series.matches()).as("a series: %s", line).isTrue();
+                if (!series.matches()) {
+                    throw new IllegalArgumentException("line: " + line + " (expected: a series)");
+                }
                 add(facts, new Fact(Kind.SERIES, series.group(1), sorted(series.group(2))), number(series.group(3)));
             }
         }
@@ -49,24 +51,28 @@ public record Scrape(Map<Fact, String> facts) {
     }
 
     private static void add(Map<Fact, String> facts, Fact fact, String value) {
-        facts.merge(fact, value, (first, second) -> first + " and again " + second);
+        if (!value.isEmpty()) {
+            facts.merge(fact, value, (first, second) -> first + " and again " + second);
+        }
     }
 
     private static String sorted(String labels) {
         if (labels == null) {
             return "";
         }
-        List<String> pairs = new ArrayList<>();
+        Map<String, String> pairs = new TreeMap<>();
         int end = 0;
-        for (Matcher label = LABEL.matcher(labels); label.find(); end = label.end()) {
-            pairs.add(label.group(1));
+        for (Matcher label = LABEL.matcher(labels); label.find() && !pairs.containsKey(label.group(2)); ) {
+            pairs.put(label.group(2), label.group(1));
+            end = label.end();
         }
-        assertThat(end).as("the end of the labels %s", labels).isEqualTo(labels.length());
-        pairs.sort(null);
-        return String.join(",", pairs);
+        if (end != labels.length()) {
+            throw new IllegalArgumentException("labels: " + labels + " (expected: valid and unique names)");
+        }
+        return String.join(",", pairs.values());
     }
 
     private static String number(String text) {
-        return String.valueOf(Double.parseDouble(text.replace("Inf", "Infinity")));
+        return String.valueOf(Double.parseDouble(text.replace("Inf", "Infinity")) + 0.0); // The sum turns -0 into 0.
     }
 }

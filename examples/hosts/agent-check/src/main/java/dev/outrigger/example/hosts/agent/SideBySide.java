@@ -79,10 +79,14 @@ public final class SideBySide {
         softly.assertAll();
     }
 
-    /** Scrapes the exporter. The result is empty if it answers with an error. */
+    /** Scrapes the exporter. The result is empty if it answers with an error, or with what Prometheus refuses. */
     public Optional<Scrape> scrapeExporter(Format format) {
         HttpResponse<String> response = Http.get(exporterPort, "/metrics", "Accept", format.mediaType());
-        return response.statusCode() == 200 ? Optional.of(Scrape.parse(response.body())) : Optional.empty();
+        try {
+            return response.statusCode() == 200 ? Optional.of(Scrape.parse(response.body())) : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     /** Scrapes the agent, which must answer whatever the MBeans and the rules are. */
@@ -95,7 +99,7 @@ public final class SideBySide {
     /** Returns the differences that have no {@link Tolerance}, between the agent and the exporter before and after it. */
     public List<Difference> differences(Scrape before, Scrape agent, Scrape after) {
         return Difference.between(before, agent, after).stream()
-                .filter(difference -> !Tolerance.covers(exporter, difference))
+                .filter(difference -> !Tolerance.covers(exporter, before, difference))
                 .toList();
     }
 

@@ -1,48 +1,66 @@
 package dev.outrigger.example.hosts.agent;
 
 import dev.outrigger.example.hosts.agent.Fact.Kind;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Each difference from the exporter that all comparisons accept, with its reason. None is about a series of rules. */
+/** Each difference from the exporter that all comparisons accept, with its reason. None changes a series of rules. */
 enum Tolerance {
 
     /** The agent also serves its own metrics, such as the results of its checks. */
-    OWN_METRICS((version, it) -> it.exporter() == null && it.fact().name().startsWith("outrigger_")),
+    OWN_METRICS((version, scrape, it) -> it.exporter() == null && it.fact().name().startsWith("outrigger_")),
 
     /** These values describe the program that answers: how long it took, and what it has cached. */
-    VALUES_ABOUT_THE_SCRAPE((version, it) -> differsInValue(it, "jmx_scrape_(duration_seconds|cached_beans)")),
+    VALUES_ABOUT_THE_SCRAPE((version, scrape, it) -> differsInValue(it, "jmx_scrape_(duration_seconds|cached_beans)")),
 
     /** Each program counts the threads while its own threads are busy with the scrape. */
-    NUMBERS_OF_THREADS((version, it) -> differsInValue(it, "jvm_threads_(current|daemon|state)")),
+    NUMBERS_OF_THREADS((version, scrape, it) -> differsInValue(it, "jvm_threads_(current|daemon|state)")),
 
     /** Each program adds up the collections since it began to listen to them. */
-    ALLOCATED_BYTES((version, it) -> differsInValue(it, "jvm_memory_pool_allocated_bytes_total")),
+    ALLOCATED_BYTES((version, scrape, it) -> differsInValue(it, "jvm_memory_pool_allocated_bytes_total")),
 
     /** The labels say which program answers. As in 1.x, the type is "info" in OpenMetrics, where 0.20 has a gauge. */
-    BUILD_INFO((version, it) -> it.fact().name().matches("jmx_exporter_build(_info)?")
+    BUILD_INFO((version, scrape, it) -> it.fact().name().matches("jmx_exporter_build(_info)?")
             && (it.fact().kind() == Kind.SERIES || version == Exporter.V0_20_0)),
 
     /** Help is for people, and the agent describes what it adds in its own words. */
-    HELP_OF_ADDED_METRICS((version, it) ->
+    HELP_OF_ADDED_METRICS((version, scrape, it) ->
             it.fact().isAdded() && it.fact().kind() == Kind.HELP && it.exporter() != null && it.agent() != null),
 
     /** A line {@code # UNIT} only repeats the end of the name, and changes no series. */
-    UNITS_OF_ADDED_METRICS((version, it) -> it.fact().isAdded() && it.fact().kind() == Kind.UNIT),
+    UNITS_OF_ADDED_METRICS((version, scrape, it) -> it.fact().isAdded() && it.fact().kind() == Kind.UNIT),
 
     /** 0.20 says when it has created its own three counters. As 1.x, the agent does not. */
-    TIMES_OF_CREATION((version, it) -> version == Exporter.V0_20_0
+    TIMES_OF_CREATION((version, scrape, it) -> version == Exporter.V0_20_0
             && it.agent() == null
-            && it.fact().name().matches("(jmx_config_reload_(success|failure)|jvm_memory_pool_allocated_bytes)_created"));
+            && it.fact().name().matches("(jmx_config_reload_(success|failure)|jvm_memory_pool_allocated_bytes)_created")),
 
-    private final BiPredicate<Exporter, Difference> covers;
+    /**
+     * For a counter {@code x}, 0.20 declares the family of {@code x_total} and then serves {@code x}. That series belongs to
+     * no declared family, and the agent declares it as untyped.
+     */
+    COUNTER_WITHOUT_ITS_ENDING((version, scrape, it) -> version == Exporter.V0_20_0
+            && it.fact().kind() != Kind.SERIES
+            && isCounterWithoutEnding(scrape, it.fact().name().replaceFirst("_total$", "")));
 
-    Tolerance(BiPredicate<Exporter, Difference> covers) {
+    private final Condition covers;
+
+    private interface Condition {
+        boolean test(Exporter version, Scrape ofExporter, Difference difference);
+    }
+
+    Tolerance(Condition covers) {
         this.covers = covers;
     }
 
-    static boolean covers(Exporter version, Difference difference) {
-        return Stream.of(values()).anyMatch(tolerance -> tolerance.covers.test(version, difference));
+    static boolean covers(Exporter version, Scrape ofExporter, Difference difference) {
+        return Stream.of(values()).anyMatch(tolerance -> tolerance.covers.test(version, ofExporter, difference));
+    }
+
+    private static boolean isCounterWithoutEnding(Scrape scrape, String name) {
+        return Stream.of(name, name + "_total")
+                        .anyMatch(family -> "counter".equals(scrape.facts().get(new Fact(Kind.TYPE, family, ""))))
+                && scrape.facts().keySet().stream()
+                        .anyMatch(fact -> fact.kind() == Kind.SERIES && fact.name().equals(name));
     }
 
     private static boolean differsInValue(Difference difference, String names) {
