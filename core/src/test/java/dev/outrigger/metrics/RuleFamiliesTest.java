@@ -37,7 +37,7 @@ class RuleFamiliesTest {
                 c_total{n="2"} 1
                 """);
         assertThat(beans.scrape(ExpositionFormat.OPENMETRICS_1_0_0))
-                .contains("c_total{n=\"1\"} NaN\n", errors(0))
+                .contains("# TYPE c counter\n", "c_total{n=\"1\"} NaN\n", errors(0))
                 .doesNotContain("_created");
     }
 

@@ -106,7 +106,7 @@ final class RuleFamily {
         } else if (repeated.get(member)) {
             return REPEATED;
         }
-        // Version 0.20 serves such a sample, and so do the text format and, as unknown, OpenMetrics.
+        // Version 0.20 serves such a sample.
         return number < 0 && metadata.type() == MetricType.COUNTER && !namesOf020 ? NEGATIVE : null;
     }
 
@@ -154,14 +154,13 @@ final class RuleFamily {
         return FixedLabels.of(List.copyOf(all.keySet()), List.copyOf(all.values()));
     }
 
-    /** The samples of one scrape. They are not typed, so that OpenMetrics serves a counter that is NaN as unknown. */
+    /** The samples of one scrape. */
     private final class Numbers implements Samples {
 
         private final SampleSuffix suffix = Metadata.suffixOf(metadata.type());
         private final FixedLabels[] served;
         private final double[] values;
         private int size;
-        private boolean onlyCounts = true;
 
         Numbers(int capacity) {
             this.served = new FixedLabels[capacity];
@@ -169,7 +168,6 @@ final class RuleFamily {
         }
 
         void add(FixedLabels series, double value) {
-            onlyCounts &= value >= 0;
             served[size] = series;
             values[size++] = value;
         }
@@ -196,9 +194,10 @@ final class RuleFamily {
             return SuffixSet.of(suffix);
         }
 
+        /** As in jmx_exporter, a counter that is NaN keeps its type. Prometheus accepts that, and Kafka has such values. */
         @Override
         public boolean isValidOpenMetrics() {
-            return onlyCounts;
+            return true;
         }
 
         @Override
