@@ -64,7 +64,7 @@ record GeneratedBean(String domain, List<Map.Entry<String, String>> keys, List<P
         Choices choices = new Choices(seed);
         boolean negatives = hasNegatives(seed);
         Map<Integer, GeneratedBean> beans = new TreeMap<>();
-        for (GeneratedBean bean : choices.some(1, 7, () -> next(choices, negatives))) {
+        for (GeneratedBean bean : choices.some(1, 7, () -> next(choices, negatives, hasComebacks(seed)))) {
             beans.put(bean.bucket(), bean);
         }
         return List.copyOf(beans.values());
@@ -75,7 +75,15 @@ record GeneratedBean(String domain, List<Map.Entry<String, String>> keys, List<P
         return seed % 3 == 0;
     }
 
-    private static GeneratedBean next(Choices choices, boolean negatives) {
+    /**
+     * Returns whether MBeans come back after they were absent. Such a case has no automatic exclusion, because of an
+     * accepted difference: the agent forgets the exclusions of an MBean that is gone, and the exporter does not.
+     */
+    static boolean hasComebacks(long seed) {
+        return seed % 4 == 0;
+    }
+
+    private static GeneratedBean next(Choices choices, boolean negatives, boolean comebacks) {
         Map<String, String> sorted = new TreeMap<>();
         choices.some(1, 3, () -> choices.of(KEYS)).forEach(key -> sorted.put(key, choices.of(KEY_VALUES)));
         List<Map.Entry<String, String>> keys = new ArrayList<>(sorted.entrySet());
@@ -96,7 +104,9 @@ record GeneratedBean(String domain, List<Map.Entry<String, String>> keys, List<P
         }
         List<Property> shuffled = new ArrayList<>(attributes.values());
         Collections.shuffle(shuffled, new Random(choices.seed()));
-        return new GeneratedBean(choices.of(DOMAINS), keys, shuffled, choices.between(0, 4 * STEPS));
+        int absentIn = choices.between(0, 3 * STEPS);
+        boolean between = absentIn > 0 && absentIn < STEPS - 1;
+        return new GeneratedBean(choices.of(DOMAINS), keys, shuffled, between && !comebacks ? STEPS : absentIn);
     }
 
     String name() {

@@ -18,11 +18,13 @@ final class GeneratedFile {
     private final Choices choices;
     private final List<GeneratedBean> beans;
     private final boolean negatives;
+    private final boolean comebacks;
 
     private GeneratedFile(long seed) {
         choices = new Choices(~seed);
         beans = GeneratedBean.of(seed);
         negatives = GeneratedBean.hasNegatives(seed);
+        comebacks = GeneratedBean.hasComebacks(seed);
     }
 
     static String of(long seed) {
@@ -40,7 +42,10 @@ final class GeneratedFile {
         Map<String, Object> options = new LinkedHashMap<>();
         sometimes(options, 2, "lowercaseOutputName", () -> !choices.oneIn(4));
         sometimes(options, 2, "lowercaseOutputLabelNames", () -> !choices.oneIn(4));
-        sometimes(options, 4, "autoExcludeObjectNameAttributes", () -> choices.oneIn(3));
+        sometimes(options, 4, "autoExcludeObjectNameAttributes", () -> !choices.oneIn(3));
+        if (comebacks) {
+            options.put("autoExcludeObjectNameAttributes", false);
+        }
         sometimes(options, 8, "includeObjectNames", () -> choices.some(0, 3, this::mbeans));
         sometimes(options, 8, "whitelistObjectNames", () -> choices.some(0, 3, this::mbeans));
         List<String> excluded = new ArrayList<>(OF_THE_JVM);

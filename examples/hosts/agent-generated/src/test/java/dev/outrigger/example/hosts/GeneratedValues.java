@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -147,11 +148,17 @@ final class GeneratedValues {
         TabularData table = new TabularDataSupport(type);
         for (int rows = content.between(0, 3); rows > 0; rows--) {
             CompositeData row = composite(type.getRowType());
-            if (!table.containsKey(table.calculateIndex(row))) {
+            Object[] index = table.calculateIndex(row);
+            if (!table.containsKey(index) && Stream.of(index).noneMatch(GeneratedValues::hasNullItem)) {
                 table.put(row);
             }
         }
         return table;
+    }
+
+    /** For such an index, 0.20 loses the rest of the MBean, and the agent does not. */
+    private static boolean hasNullItem(Object index) {
+        return index instanceof CompositeData items && items.values().stream().anyMatch(Objects::isNull);
     }
 
     private Object simple(OpenType<?> type) {

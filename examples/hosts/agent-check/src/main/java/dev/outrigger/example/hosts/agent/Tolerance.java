@@ -40,7 +40,11 @@ enum Tolerance {
      */
     COUNTER_WITHOUT_ITS_ENDING((version, scrape, it) -> version == Exporter.V0_20_0
             && it.fact().kind() != Kind.SERIES
-            && isCounterWithoutEnding(scrape, it.fact().name().replaceFirst("_total$", "")));
+            && isCounterWithoutEnding(scrape, it.fact().name().replaceFirst("_total$", ""))),
+
+    /** The counter {@code _total} would be of a family without a name, so the agent declares it as untyped. */
+    COUNTER_OF_ONLY_ITS_ENDING((version, scrape, it) ->
+            version == Exporter.V0_20_0 && it.fact().equals(new Fact(Kind.TYPE, "_total", "")));
 
     private final Condition covers;
 
