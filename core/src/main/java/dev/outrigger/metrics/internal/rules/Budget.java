@@ -6,13 +6,13 @@ package dev.outrigger.metrics.internal.rules;
  */
 final class Budget {
 
-    /** A rule of a real file reads some thousand characters for a usual text. */
+    /** All rules of a real file for Kafka together read about 13,000 characters for a usual text. */
     private static final long BASE = 2_000_000;
 
     /** Honest rules such as {@code (.+)=(.+)>} read a long text once for each separator in it. */
     private static final long PER_CHARACTER = 10_000;
 
-    /** Less than a second. Beyond that, only work that is linear in the length of the text is allowed. */
+    /** Beyond this, only work that is linear in the length of the text is allowed. */
     private static final long MAX = 100_000_000;
 
     private static final long PER_CHARACTER_BEYOND_MAX = 20;
