@@ -565,6 +565,8 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>{@link #anonymous}, the list of routes and the OpenAPI document apply to the result. The status page and other
      * members still ask for the usual paths. Later releases add routes, so select routes by their path or access.
+     * Such a route gives way to one that an editor adds, as it does for {@link #route}. It counts as the library's
+     * while it has its method, path and summary.
      *
      * <p>A route must keep its {@linkplain Route#lane() lane}. A wrapper may call a handler later and on another
      * thread, unless the lane is {@link dev.outrigger.http.Lane#LOOP}.

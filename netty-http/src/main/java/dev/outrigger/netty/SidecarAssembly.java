@@ -221,7 +221,7 @@ final class SidecarAssembly {
 
     private List<ListenerConfig> listenerConfigs(
             HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
-        RouteTable table = RouteTable.of(config.pathPrefix, edited(routes(health, context, previousRun)));
+        RouteTable table = RouteTable.of(config.pathPrefix, routes(health, context, previousRun));
         config.access.validate(
                 table, listeners.stream().map(OpenListener::listener).toList());
         routeTable.set(table);
@@ -254,12 +254,18 @@ final class SidecarAssembly {
         return listenerConfigs;
     }
 
-    private List<Route> edited(List<Route> routes) {
+    private List<Route> edited(List<Route> routes, List<Route> hostRoutes) {
+        if (config.routeEditors.isEmpty()) {
+            return routes;
+        }
         List<Route> edited = routes;
         for (UnaryOperator<List<Route>> editor : config.routeEditors) {
             edited = editor.apply(List.copyOf(edited));
         }
-        return edited;
+        List<Route> resolved = new ArrayList<>(RouteClashes.resolveEdited(routes, edited, hostRoutes, names));
+        // The status page takes the first path for the prefix of all.
+        resolved.sort(Comparator.comparing(route -> !route.path().toString().equals("/")));
+        return resolved;
     }
 
     /** Returns all routes. Each one that the host has not added is the library's, and gives way unless its name is fixed. */
@@ -306,7 +312,7 @@ final class SidecarAssembly {
         routes.add(RegistryRoute.of(table, config.availableRoutes(), requestMetrics));
         routes.add(OpenApiRoute.of(config.version, table, hostRoutes, config.access.securityRequirements()));
         routes.addAll(config.routes);
-        return RouteClashes.resolve(routes, hostRoutes, names);
+        return edited(RouteClashes.resolve(routes, hostRoutes, names), hostRoutes);
     }
 
     private List<MetricsSource> metrics(HealthRoutes health, List<MetricsSource> extensionMetrics) {

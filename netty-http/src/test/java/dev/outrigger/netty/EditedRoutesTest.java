@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.outrigger.http.Access;
 import dev.outrigger.http.Permission;
+import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.http.auth.BearerAuth;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +54,36 @@ final class EditedRoutesTest {
                 .start()) {
             assertThat(SidecarClient.statusCode(sidecar, "/open")).isEqualTo(200);
             assertThat(SidecarClient.statusCode(sidecar, "/closed")).isEqualTo(401);
+        }
+    }
+
+    @Test
+    void aNewerRouteOfTheLibraryGivesWayToOneThatAnEditorAdds() {
+        try (OpsSidecar sidecar = builder()
+                .enable(OptionalRoute.ADMIN_MAINTENANCE)
+                .editRoutes(EditedRoutesTest::wrapped)
+                .editRoutes(routes -> withCopyOfMetrics(routes, "/admin/maintenance"))
+                .start()) {
+            assertThat(SidecarClient.get(sidecar, "/admin/maintenance").body()).contains("# TYPE outrigger_");
+            assertThat(SidecarClient.get(sidecar, "/outrigger/admin/maintenance").body()).contains("not_ready_reasons");
+        }
+    }
+
+    private static List<Route> wrapped(List<Route> routes) {
+        return routes.stream()
+                .map(route -> new Route.Builder(
+                                route.method(), route.path(), route.access(), route.lane(), route.summary(), route.operation())
+                        .handledBy(request -> route.handler().handle(request)))
+                .toList();
+    }
+
+    @Test
+    void theRootStaysFirstInTheListSinceTheStatusPageTakesItForThePrefix() {
+        Route own = Route.get("/own").handledBy(request -> Response.text(200, "own"));
+        try (OpsSidecar sidecar = builder()
+                .editRoutes(routes -> Stream.concat(Stream.of(own), routes.stream()).toList())
+                .start()) {
+            assertThat(SidecarClient.get(sidecar, "/").body()).contains("\"routes\":[{\"path\":\"/\",");
         }
     }
 

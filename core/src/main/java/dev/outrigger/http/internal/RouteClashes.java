@@ -58,6 +58,23 @@ public final class RouteClashes {
     }
 
     /**
+     * Like {@link #resolve}, for what the host has made of its result. A route stays the library's as long as it has its method, path and
+     * summary, since a wrapper is another instance.
+     */
+    public static List<Route> resolveEdited(
+            List<Route> before, List<Route> edited, List<Route> ofHost, LibraryNames names) {
+        List<Route> ofHostNow = new ArrayList<>(edited);
+        for (Route original : before) {
+            if (!ofHost.contains(original)) {
+                ofHostNow.removeIf(route -> route.method() == original.method()
+                        && route.path().equals(original.path())
+                        && route.summary().equals(original.summary()));
+            }
+        }
+        return resolve(edited, ofHostNow, names);
+    }
+
+    /**
      * Tells whether another path is the same, is ambiguous with this one, or would get some of its requests. A more general one, such as
      * {@code /api/v1/{table}}, is no obstacle: it lives beside the fixed routes in the same way.
      */

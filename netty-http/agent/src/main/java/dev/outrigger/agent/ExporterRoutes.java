@@ -46,13 +46,7 @@ record ExporterRoutes(Set<String> metricsPaths, Optional<PasswordGuard> guard) i
             }
         }
         edited.add(givingWay(healthy()));
-        // The status page takes the first path for the prefix of all.
-        edited.sort((a, b) -> Boolean.compare(isRoot(b), isRoot(a)));
         return edited;
-    }
-
-    private static boolean isRoot(Route route) {
-        return route.path().toString().equals("/");
     }
 
     private Route givingWay(Route route) {
@@ -61,7 +55,7 @@ record ExporterRoutes(Set<String> metricsPaths, Optional<PasswordGuard> guard) i
         while (metricsPaths.contains(path)) {
             path = "/outrigger" + (path.equals("/") ? "" : path);
         }
-        if (!path.equals(usual) && !isRoot(route)) {
+        if (!path.equals(usual) && !usual.equals("/")) {
             Agent.LOG.warn("The exporter's file has the metrics at {}, so the agent serves its own route at {}", usual, path);
         }
         return at(path, route);
