@@ -15,6 +15,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.time.InstantSource;
@@ -144,6 +145,24 @@ final class TlsFilesTest {
         assertThatThrownBy(() -> read(Tls.keyStore(store, password, "other")))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageContaining("alias: 'other'");
+    }
+
+    @Test
+    void theChainOfAnAliasMayHaveACertificateTwice() throws Exception {
+        char[] password = TestCertificates.PASSWORD;
+        KeyStore server = CERTIFICATES.keyStore("server");
+        Certificate[] chain = server.getCertificateChain("server");
+        Certificate[] twice = Arrays.copyOf(chain, chain.length + 1);
+        twice[chain.length] = chain[chain.length - 1];
+        KeyStore repeating = KeyStore.getInstance("JKS");
+        repeating.load(null, null);
+        repeating.setKeyEntry("server", server.getKey("server", password), password, twice);
+        Path store = directory.resolve("repeating.jks");
+        try (var out = Files.newOutputStream(store)) {
+            repeating.store(out, password);
+        }
+        assertThat(read(Tls.keyStore(store, password, "server")).certificateExpiry())
+                .isInTheFuture();
     }
 
     @Test

@@ -72,6 +72,7 @@ public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {
                     key,
                     Stream.of(store.getCertificateChain(alias))
                             .map(X509Certificate.class::cast)
+                            .distinct() // JKS allows a certificate twice, and PKCS #12 does not.
                             .toList());
         });
     }
