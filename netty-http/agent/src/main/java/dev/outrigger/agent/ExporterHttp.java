@@ -6,6 +6,7 @@ import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,9 +32,15 @@ final class ExporterHttp {
      * @throws IllegalArgumentException with file, line and cause
      */
     static ExporterHttp read(YamlMapping root, Map<String, String> environment) {
-        // A list or a text is refused, since it may be a protection that is written wrongly.
-        Optional<YamlMapping> server = isOn(root, "httpServer") ? root.mapping("httpServer") : Optional.empty();
-        server.ifPresent(keys -> keys.has("threads")); // The sidecar has its own threads, and a scrape that waits holds none.
+        // The exporter ignores a list or a text. It is refused if it may be a protection that is written wrongly.
+        String written = root.source("httpServer");
+        boolean harmless = written.equals("[]")
+                || (root.hasScalar("httpServer") && !written.contains("ssl") && !written.contains("authentication"));
+        Optional<YamlMapping> server =
+                harmless ? root.orWarn("httpServer", root::mapping, "a mapping") : root.mapping("httpServer");
+        // The sidecar has its own threads. Any other key there gets a warning, since it may be a protection that is indented too far.
+        server.flatMap(keys -> keys.orWarn("threads", keys::mapping, "a mapping"))
+                .ifPresent(threads -> List.of("minimum", "maximum", "keepAliveTime").forEach(threads::has));
         Variables variables = new Variables(environment);
         return new ExporterHttp(
                 server.filter(keys -> isOn(keys, "ssl")).map(keys -> ExporterTls.read(keys, variables)),
@@ -52,7 +59,8 @@ final class ExporterHttp {
     }
 
     private static Optional<String> metricsPath(YamlMapping metrics) {
-        Optional<String> path = metrics.text("path").map(text -> "/" + text.strip().replaceAll("^/|/$", ""));
+        Optional<String> path = metrics.orWarn("path", metrics::text, "a text")
+                .map(text -> "/" + text.strip().replaceAll("^/|/$", ""));
         if (path.isPresent() && !isLiteral(path.get())) {
             metrics.warn(
                     "path",
@@ -103,11 +111,16 @@ final class ExporterHttp {
             metricsPaths.forEach(sidecar::anonymous);
         }
         if (isTrue(settings, "explain-rules")) {
-            if (!tokens && !loopback) {
+            if (restricted) {
+                // A refusal would cost the metrics. Even on loopback, the route would show what a password protects.
+                Agent.LOG.warn("explain-rules has no effect, because this port serves only metrics and probes without"
+                        + " token-file. Set token-file, and send a token to /rules.");
+            } else if (tokens || loopback) {
+                sidecar.route(RulesRoute.of(rules, settings));
+            } else {
                 AgentSettings.refuse(
                         settings, "explain-rules", "token-file too, since other machines can reach the address");
             }
-            addRulesRoute(sidecar, settings, rules, restricted);
         }
         Optional<PasswordGuard> guard = password.map(expected -> new PasswordGuard(expected, tokens));
         sidecar.editRoutes(new ExporterRoutes(metricsPaths, guard));
@@ -122,16 +135,6 @@ final class ExporterHttp {
         metricsPath.ifPresent(paths::add);
         paths.add(ExporterRoutes.METRICS);
         return paths;
-    }
-
-    private static void addRulesRoute(OpsSidecarBuilder sidecar, Settings settings, JmxSource rules, boolean restricted) {
-        if (restricted) {
-            // Open to all local users, the route would show what the password protects.
-            Agent.LOG.warn("explain-rules has no effect, because the exporter's file has a password, which does not"
-                    + " open /rules. Set token-file, and send a token.");
-        } else {
-            sidecar.route(RulesRoute.of(rules, settings));
-        }
     }
 
     private static boolean isTrue(Settings settings, String name) {

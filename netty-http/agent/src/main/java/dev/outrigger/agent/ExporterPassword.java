@@ -19,6 +19,7 @@ import javax.crypto.spec.PBEKeySpec;
 record ExporterPassword(String username, Predicate<String> isRight) {
 
     private static final String HASH = "passwordHash";
+    private static final String PLAIN = "plaintext";
 
     /** @throws IllegalArgumentException with file, line and cause */
     static ExporterPassword read(YamlMapping server, Variables variables) {
@@ -34,14 +35,23 @@ record ExporterPassword(String username, Predicate<String> isRight) {
         }
         YamlMapping basic =
                 authentication.mapping("basic").orElseThrow(() -> server.expected("authentication", "basic below it"));
-        String username = required(basic, "username", variables.text(basic, "username"));
         // The exporter does not read those that its algorithm has no use for.
         List.of("password", HASH, "salt", "iterations", "keyLength").forEach(basic::has);
-        String algorithm = basic.text("algorithm").orElse("plaintext");
+        String algorithm = basic.text("algorithm")
+                .filter(name -> !name.equalsIgnoreCase(PLAIN))
+                .orElse(PLAIN);
+        // The exporter starts, and takes the name of the variable for the password, which is easy to guess.
+        for (String key : List.of("username", algorithm.equals(PLAIN) ? "password" : HASH)) {
+            Optional<String> cause = variables.whyMissing(basic, key);
+            if (cause.isPresent()) {
+                basic.warn(key, "No password will be accepted. " + cause.get());
+                return new ExporterPassword("", password -> false);
+            }
+        }
         return new ExporterPassword(
-                username,
+                required(basic, "username", variables.text(basic, "username")),
                 switch (algorithm) {
-                    case "plaintext" -> plain(required(basic, "password", variables.text(basic, "password")));
+                    case PLAIN -> plain(required(basic, "password", variables.text(basic, "password")));
                     case "SHA-1" -> sha(basic, variables, algorithm, 20);
                     case "SHA-256" -> sha(basic, variables, algorithm, 32);
                     case "SHA-512" -> sha(basic, variables, algorithm, 64);

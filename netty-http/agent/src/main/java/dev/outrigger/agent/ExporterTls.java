@@ -137,12 +137,6 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
             YamlMapping keys = ssl.mappingOrEmpty(name);
             String property = "javax.net.ssl." + name;
             String type = keys.text("type").orElseGet(() -> System.getProperty(property + "Type", "PKCS12"));
-            if (!Set.of("JKS", "PKCS12").contains(type.toUpperCase(Locale.ROOT))) {
-                throw keys.fault(
-                        "type",
-                        "The agent does not read a " + name + " of the type " + type + ". Convert it with 'keytool"
-                                + " -importkeystore -deststoretype PKCS12', and write 'type: PKCS12'.");
-            }
             String filename = keys.text("filename")
                     .or(() -> Optional.ofNullable(System.getProperty(property)))
                     .orElseThrow(() -> keys.expected("filename", "a file, here or in -D" + property));
@@ -154,6 +148,13 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
                 content.load(in, password.isEmpty() ? null : password.toCharArray());
                 return new Store(keys, file, password, content);
             } catch (IOException | GeneralSecurityException e) {
+                // The type counts only now: it may be that of the product's own store, and 1.0.1 ignores it.
+                if (!Set.of("JKS", "PKCS12").contains(type.toUpperCase(Locale.ROOT))) {
+                    throw keys.fault(
+                            "type",
+                            "Cannot open the " + name + " " + file + ": " + e + ". The agent does not read the type " + type
+                                    + ". Convert such a store with 'keytool -importkeystore -deststoretype PKCS12'.");
+                }
                 throw keys.fault(
                         "filename", "Cannot open the " + name + " " + file + ": " + e + ". Check its filename and password.");
             }

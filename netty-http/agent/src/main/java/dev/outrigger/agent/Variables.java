@@ -22,20 +22,26 @@ final class Variables {
      * @throws IllegalArgumentException if the variable is not set, since its name would be a password that is easy to guess
      */
     Optional<String> text(YamlMapping mapping, String key) {
-        return mapping.text(key).map(text -> {
-            Matcher reference = REFERENCE.matcher(text);
-            if (!reference.matches()) {
-                return text;
-            }
-            String value = environment.getOrDefault(reference.group(1), "");
-            if (value.isBlank()) {
-                throw mapping.fault(
-                        key,
-                        "The environment variable " + reference.group(1) + " is not set or is blank. Set it, or write the "
-                                + key + " in the file.");
-            }
-            // A value that comes from a file often ends with a line break.
-            return value.strip();
+        whyMissing(mapping, key).ifPresent(cause -> {
+            throw mapping.fault(key, cause);
         });
+        // A value that comes from a file often ends with a line break.
+        return variable(mapping, key).map(name -> value(name).strip()).or(() -> mapping.text(key));
+    }
+
+    /** Returns cause and remedy if a key names a variable that has no value. */
+    Optional<String> whyMissing(YamlMapping mapping, String key) {
+        return variable(mapping, key)
+                .filter(name -> value(name).isBlank())
+                .map(name -> "The environment variable " + name + " is not set or is blank. Set it, or write the " + key
+                        + " in the file.");
+    }
+
+    private String value(String name) {
+        return environment.getOrDefault(name, "");
+    }
+
+    private static Optional<String> variable(YamlMapping mapping, String key) {
+        return mapping.text(key).map(REFERENCE::matcher).filter(Matcher::matches).map(reference -> reference.group(1));
     }
 }

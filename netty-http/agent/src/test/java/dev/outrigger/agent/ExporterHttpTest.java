@@ -139,6 +139,19 @@ final class ExporterHttpTest {
         assertThat(ExporterServer.warnings("httpServer:")).isEmpty();
         assertThat(ExporterServer.warnings("httpServer: {ssl: false, threads: {minimum: 1}}")).isEmpty();
         assertThat(ExporterServer.warnings("httpServer: {metrics: 5, port: 1}")).hasSize(2);
+        for (String value : List.of("true", "[]", "none", "{metrics: {path: [a]}}", "{maximumRequestSeconds: 60}")) {
+            assertThat(ExporterServer.warnings("httpServer: " + value)).as(value).hasSize(1);
+        }
+    }
+
+    @Test
+    void aProtectionThatIsMisplacedOrMisspelledIsAWarningSinceTheExporterIgnoresIt() {
+        assertThat(ExporterServer.warnings("httpServer: {threads: {maximum: 5, ssl: {mutualTLS: true}}}"))
+                .containsExactly("a.yml:1: The key 'httpServer.threads.ssl' is unknown, and has no effect.");
+        assertThat(ExporterServer.warnings("httpserver: {ssl: {mutualTLS: true}}"))
+                .singleElement()
+                .asString()
+                .endsWith("Did you mean 'httpServer'?");
     }
 
     @Test
@@ -200,10 +213,11 @@ final class ExporterHttpTest {
     }
 
     @Test
-    void theRulesNeedTokensUnlessTheAddressIsLoopback() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ExporterServer.start(PASSWORD, EXPLAIN, EVERYWHERE))
-                .withMessageContainingAll("explain-rules", "token-file");
+    void theRulesNeedTokensUnlessTheAddressIsLoopback() throws IOException {
+        try (ExporterServer server = ExporterServer.start("", EXPLAIN, EVERYWHERE)) {
+            assertThat(server.get(RULES).status()).isEqualTo(404);
+            assertThat(server.get("/metrics").text()).contains(SERIES);
+        }
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ExporterServer.startWithoutArgument("", EXPLAIN, EVERYWHERE))
                 .withMessageContainingAll("explain-rules", "token-file");

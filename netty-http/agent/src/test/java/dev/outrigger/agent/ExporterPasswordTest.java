@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The forms of a password in jmx_exporter's file. The hashes are those of Python's hashlib. */
 final class ExporterPasswordTest {
@@ -63,6 +64,31 @@ final class ExporterPasswordTest {
     }
 
     @Test
+    void plaintextIsReadInAnyCase() {
+        assertThat(read("algorithm: PLAINTEXT, password: a").isRight()).accepts("a").rejects("b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "username: prom, password: '${MISSING}'",
+                "username: '${MISSING}', password: a",
+                "username: prom, algorithm: SHA-1, salt: s, passwordHash: '${MISSING}'"
+            })
+    void aVariableThatIsNotSetIsAWarningAndAcceptsNothing(String keys) throws IOException {
+        String yaml = "httpServer: {authentication: {basic: {" + keys + "}}}";
+        assertThat(ExporterServer.warnings(yaml))
+                .singleElement()
+                .asString()
+                .startsWith("a.yml:1: No password will be accepted. The environment variable MISSING is not set");
+        try (ExporterServer server = ExporterServer.start(yaml)) {
+            for (String credentials : List.of("prom:${MISSING}", "${MISSING}:a", "prom:", ":a", ":")) {
+                assertThat(server.get("/metrics", basic(credentials)).status()).isEqualTo(401);
+            }
+        }
+    }
+
+    @Test
     void userAndPasswordMayComeFromVariables() throws IOException {
         try (ExporterServer server =
                 ExporterServer.start(file("password: '${SECRET}'").replace("prom", "'${USER_NAME}'"))) {
@@ -78,7 +104,6 @@ final class ExporterPasswordTest {
             quoteCharacter = '"',
             textBlock =
                     """
-                    password: '${MISSING}'                  | The environment variable MISSING is not set
                     password: ' '                           | basic.password (expected: a text that is not blank)
                     passwordHash: abcd, salt: s             | basic.password (expected
                     password: hunter2, algorithm: MD5       | basic.algorithm (expected: plaintext, SHA-1
@@ -106,7 +131,8 @@ final class ExporterPasswordTest {
                     {authentication: basic}                                                     | keys with values
                     {ssl: true}                                                                 | keys with values
                     {ssl: }                                                                     | -Djavax.net.ssl.keyStore
-                    {ssl: {keyStore: {type: PKCS11}}}                                           | keytool -importkeystore
+                    {ssl: {keyStore: {type: PKCS11, filename: NONE}}}                           | keytool -importkeystore
+                    {ssl: {keyStore: {filename: a.p12, password: '${MISSING}'}}}                | MISSING is not set
                     {ssl: {keyStore: {filename: missing.p12}}}                                  | Check its filename
                     {ssl: {pem: {privateKey: {password: a}}}}                                   | openssl pkey
                     [{ssl: {mutualTLS: true}}]                                                  | keys with values

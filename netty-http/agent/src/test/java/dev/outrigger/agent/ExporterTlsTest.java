@@ -80,6 +80,16 @@ final class ExporterTlsTest {
     }
 
     @Test
+    void theTypeOfTheProductsOwnKeyStoreIsNoObstacle() {
+        System.setProperty("javax.net.ssl.keyStoreType", "PKCS11");
+        try {
+            assertThat(ExporterServer.warnings(ssl("first", ""))).isEmpty();
+        } finally {
+            System.clearProperty("javax.net.ssl.keyStoreType");
+        }
+    }
+
+    @Test
     void pemFilesAreServed() throws Exception {
         String yaml = "httpServer: {ssl: {pem: {certificate: {filename: " + stores.pemCertificate("second")
                 + "}, privateKey: {filename: " + stores.pemKey("second") + "}}}}";
