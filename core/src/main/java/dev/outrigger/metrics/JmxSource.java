@@ -126,7 +126,7 @@ public final class JmxSource implements MetricsSource {
      * <p>The rules are applied to an attribute when it first appears, and again only if they depend on its value. A number
      * that no rule matches is not read. If no Java interface declares its type, it is read once in 64 scrapes, since it
      * might have become a text. If a scrape ends before the rules are applied to all new MBeans, it omits the series of
-     * these MBeans, and the work goes on.
+     * these MBeans, and the work goes on. They do not wait for an MBean that hangs, or whose rules take over 30 seconds.
      *
      * <p>A sample is left out, counted as an error and logged with {@linkplain JmxRule.Builder#origin the origin of its
      * rule} if the rule fails, if it is a negative counter, or if any other source has its name.

@@ -10,14 +10,25 @@ import dev.outrigger.metrics.JmxRule;
 import dev.outrigger.metrics.JmxRules;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.metrics.MetricType;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
+import javax.management.openmbean.CompositeDataSupport;
+import javax.management.openmbean.CompositeType;
+import javax.management.openmbean.OpenDataException;
+import javax.management.openmbean.OpenType;
+import javax.management.openmbean.SimpleType;
+import javax.management.openmbean.TabularDataSupport;
+import javax.management.openmbean.TabularType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +90,38 @@ class RuleScrapeTest {
         String next = shortScrape();
         assertThat(next).contains("\njmx_scrape_error 0\n");
         assertThat(next.lines().filter(line -> line.startsWith("m_new_total{"))).hasSize(MANY);
+    }
+
+    @Test
+    void aScrapeThatEndsWithinTheRowsOfTheLastMBeanOmitsTheSeriesToo() throws Exception {
+        add("type=same", () -> 7);
+        add("type=same,n=1", () -> tableThatTakes(ofSeconds(1)));
+        assertThat(shortScrape()).contains("\njmx_scrape_error 1\n").doesNotContain("m_same");
+        assertThat(log.lines()).singleElement().asString().startsWith("WARN jmx new MBeans");
+        scrapes.pass(ofSeconds(1));
+        assertThat(scrapes.scrape()).contains("\nm_same{_objectname=\"m<type=same><>Value\"} 7\n");
+    }
+
+    @Test
+    void anMBeanWhosePlanningTakesHalfAMinuteCostsOnlyItself() throws Exception {
+        add("type=fine,n=1", () -> 7);
+        add("type=endless,n=1", () -> tableThatTakes(ofSeconds(600)));
+        assertThat(scrapes.scrape()).contains("\njmx_scrape_error 1\n").doesNotContain("m_fine");
+        scrapes.pass(ofSeconds(30));
+        assertThat(scrapes.scrape()).contains("\nm_fine_total{n=\"1\"} 7\n");
+        assertThat(log.lines()).last().asString().startsWith("WARN jmx m:type=endless");
+    }
+
+    @Test
+    void mBeansThatWaitForThePlanningOfSimilarOnesAreNotLoggedAsIfThoseHung() throws Exception {
+        for (int i = 0; i < MANY; i++) {
+            add("type=large,n=" + i, () -> tableThatTakes(ofSeconds(20)));
+        }
+        for (int i = 0; i < 2; i++) {
+            assertThat(scrapes.scrape()).contains("\njmx_scrape_error 1\n");
+        }
+        assertThat(log.lines()).singleElement().asString().startsWith("WARN jmx new MBeans");
+        scrapes.pass(ofSeconds(60));
     }
 
     @Test
@@ -176,6 +219,32 @@ class RuleScrapeTest {
             return getter.get();
         };
         server.registerMBean(new StandardMBean(bean, Valued.class), new ObjectName("m:" + keys));
+    }
+
+    /** Stands for a table with so many rows that the rules take this time. The Optional hides that its class is the host's. */
+    private Object tableThatTakes(Duration time) {
+        try {
+            String[] columns = {"k", "value"};
+            OpenType<?>[] types = {SimpleType.STRING, SimpleType.INTEGER};
+            CompositeType row = new CompositeType("r", "A row.", columns, columns, types);
+            return Optional.of(new TabularDataSupport(new TabularType("t", "A table.", row, new String[] {"k"})) {
+                @Override
+                public Collection<Object> values() {
+                    scrapes.sleep(time);
+                    return List.of(newRow(row));
+                }
+            });
+        } catch (OpenDataException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static Object newRow(CompositeType type) {
+        try {
+            return new CompositeDataSupport(type, Map.of("k", "a", "value", 1));
+        } catch (OpenDataException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private Object read() {

@@ -1,9 +1,11 @@
 package dev.outrigger.metrics.internal.collect;
 
 import dev.outrigger.metrics.internal.model.NameFilter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call into the host's code during a collection: for a source, a family, a part of a registry or an MBean. It may hang or throw, and then
@@ -65,9 +67,11 @@ public interface HostCall<T> {
 
     /**
      * Returns what stands for the value if the time is over before the call has returned. Without it, the call counts as
-     * an error. Not asked if the call waits for others that hang.
+     * an error, and as one that hangs if it runs. Not asked if the call waits for others that hang.
+     *
+     * @param running for how long the call has run; null if it has not started
      */
-    default Optional<T> ifLate(boolean started) {
+    default Optional<T> ifLate(@Nullable Duration running) {
         return Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal.collect;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
@@ -22,8 +23,8 @@ final class RunningCalls {
     long slowAnswerNanos;
 
     /** Records that the current thread makes a call. */
-    Running add(Object key, Object kind, long nowNanos) {
-        Running running = new Running(key, kind, nowNanos);
+    Running add(HostCall<?> call, Object key, Object kind, long nowNanos) {
+        Running running = new Running(call, key, kind, nowNanos);
         byKey.put(key, running);
         byKind.merge(kind, 1, Integer::sum);
         return running;
@@ -37,6 +38,12 @@ final class RunningCalls {
     @Nullable
     Running get(Object key) {
         return byKey.get(key);
+    }
+
+    /** Returns whether no call says that it is merely late. */
+    boolean allHang(long nowNanos) {
+        return byKey.values().stream()
+                .allMatch(each -> each.call.ifLate(each.age(nowNanos)).isEmpty());
     }
 
     boolean isFull() {
@@ -57,13 +64,19 @@ final class RunningCalls {
         /** The duration of the longest collection that has ended without it. */
         long awaitedNanos;
 
+        private final HostCall<?> call;
         private final Thread thread = Thread.currentThread();
         private @Nullable Throwable timeout;
 
-        private Running(Object key, Object kind, long startNanos) {
+        private Running(HostCall<?> call, Object key, Object kind, long startNanos) {
+            this.call = call;
             this.key = key;
             this.kind = kind;
             this.startNanos = startNanos;
+        }
+
+        Duration age(long nowNanos) {
+            return Duration.ofNanos(nowNanos - startNanos);
         }
 
         /** Returns whether it is useless to wait for it in a collection of this length. */

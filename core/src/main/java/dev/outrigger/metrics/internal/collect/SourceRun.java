@@ -5,6 +5,7 @@ import dev.outrigger.metrics.internal.collect.RunningCalls.Running;
 import dev.outrigger.metrics.internal.model.Collected;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.NameFilter;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -144,7 +145,8 @@ final class SourceRun<T> {
         List<Supplier<FailedFamily>> lost = new ArrayList<>(0);
         boolean filtered;
         synchronized (running) {
-            roots.forEach(node -> gather(node, values, lost));
+            boolean allHang = running.allHang(nanoTime.getAsLong());
+            roots.forEach(node -> gather(node, allHang, values, lost));
             filtered = !unselected.isEmpty();
         }
         List<Collected> families = new ArrayList<>(calls.families(values));
@@ -212,7 +214,7 @@ final class SourceRun<T> {
             deferred.computeIfAbsent(kind, any -> new ArrayDeque<>()).add(node);
         } else {
             active.add(node); // First: if memory is short, the call must not count as running for ever.
-            node.running = running.add(key, kind, node.startNanos);
+            node.running = running.add(node.call, key, kind, node.startNanos);
             latestStartNanos = node.startNanos;
             return true;
         }
@@ -273,13 +275,13 @@ final class SourceRun<T> {
         }
     }
 
-    private void gather(CallNode<T> node, List<T> values, List<Supplier<FailedFamily>> lost) {
+    private void gather(CallNode<T> node, boolean allHang, List<T> values, List<Supplier<FailedFamily>> lost) {
         if (node.values != null) {
             values.addAll(node.values);
         } else if (node.next.isEmpty() && node.selected) {
-            boolean started = node.running != null;
-            boolean late = node.failure == null && (started || !waitsForOthers(node));
-            Optional<T> standIn = late ? node.call.ifLate(started) : Optional.empty();
+            Duration age = node.running == null ? null : node.running.age(nanoTime.getAsLong());
+            boolean late = node.failure == null && (age != null || !allHang || !waitsForOthers(node));
+            Optional<T> standIn = late ? node.call.ifLate(age) : Optional.empty();
             if (standIn.isPresent()) {
                 values.add(standIn.get());
             } else {
@@ -288,7 +290,7 @@ final class SourceRun<T> {
                 lost.add(() -> new FailedFamily(node.call.name(), cause.get()));
             }
         }
-        node.next.forEach(next -> gather(next, values, lost));
+        node.next.forEach(next -> gather(next, allHang, values, lost));
     }
 
     private boolean waitsForOthers(CallNode<T> node) {

@@ -54,7 +54,7 @@ final class RuleBean {
     /** Null until the first read has ended. */
     private volatile @Nullable Layout layout;
 
-    /** Whether the first read is busy with the rules, and not with code of the host. */
+    /** Whether the read that runs is the first, and is busy with the rules and not with code of the host. */
     private volatile boolean planning;
 
     /** Whether the next read may well have series with other names. */
@@ -166,6 +166,7 @@ final class RuleBean {
 
     /** Takes as long as the MBean does, and does not throw. */
     Reading read(MBeanServer server) {
+        planning = false;
         Recorder recorder = new Recorder();
         try {
             List<Value> values = attributes.read(server);
@@ -177,6 +178,10 @@ final class RuleBean {
                 readLabels(values);
             }
             for (Value value : values) {
+                if (recorder.before == null && value.value() != null) {
+                    // A value of the host's own class can hang, and the other MBeans must not wait for that.
+                    planning = value.value().getClass().getClassLoader() == null;
+                }
                 recorder.attribute = value.slot();
                 recorder.walk(value.slot().node, value.value());
             }
@@ -237,7 +242,7 @@ final class RuleBean {
         @Override
         void value(LeafNode node, Object value) {
             Plan plan = node.plan(rules);
-            Outcome outcome = before == null ? applyFirst(plan, value) : plan.apply(value);
+            Outcome outcome = plan.apply(value);
             if (outcome instanceof Series series && !labels.isEmpty()) {
                 outcome = node.withLabels(series, labels, rules);
             }
@@ -256,16 +261,6 @@ final class RuleBean {
             }
             if (observer != null) {
                 observer.value(node.leaf, value, outcome);
-            }
-        }
-
-        /** A number of the host's own class can hang, and the other MBeans must not wait for that. */
-        private Outcome applyFirst(Plan plan, Object value) {
-            planning = value.getClass().getClassLoader() == null;
-            try {
-                return plan.apply(value);
-            } finally {
-                planning = false;
             }
         }
 

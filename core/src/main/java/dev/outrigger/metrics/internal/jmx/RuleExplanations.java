@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the MBeans for an {@link Explanation}, in calls and with plans that no scrape shares. It remembers only the calls
@@ -122,8 +123,8 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
         }
 
         @Override
-        public Optional<Part> ifLate(boolean started) {
-            return started ? Optional.empty() : Optional.of(new Late());
+        public Optional<Part> ifLate(@Nullable Duration running) {
+            return running == null ? Optional.of(new Late()) : Optional.empty();
         }
 
         @Override

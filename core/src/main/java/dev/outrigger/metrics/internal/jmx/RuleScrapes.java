@@ -9,6 +9,7 @@ import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.SampleLoss;
 import dev.outrigger.metrics.internal.rules.Rule;
 import dev.outrigger.metrics.internal.rules.RuleSet;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -36,6 +37,9 @@ final class RuleScrapes {
             + " series are missing. The work goes on, and a later scrape has them.";
     private static final String UNREAD =
             "The scrape ended before all MBeans were read. Serve fewer metrics, or raise scrape_timeout.";
+
+    /** An MBean whose planning takes longer counts as one that hangs, such as one with many texts that backtrack. */
+    private static final Duration MAX_PLANNING = Duration.ofSeconds(30);
 
     private final RuleSet rules;
     private final JmxSelection selection;
@@ -265,10 +269,11 @@ final class RuleScrapes {
         }
 
         @Override
-        public Optional<Part> ifLate(boolean started) {
-            return started && !bean.isPlanning()
+        public Optional<Part> ifLate(@Nullable Duration running) {
+            boolean hangs = running != null && (!bean.isPlanning() || running.compareTo(MAX_PLANNING) > 0);
+            return hangs
                     ? Optional.empty()
-                    : Optional.of(new Late(tracked.arrival, started || bean.layout() == null));
+                    : Optional.of(new Late(tracked.arrival, running != null || bean.layout() == null));
         }
 
         @Override
