@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.metrics.JmxRules.ExtraMetric;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +19,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import javax.management.Attribute;
 import javax.management.AttributeList;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
+import javax.management.openmbean.CompositeData;
+import javax.management.openmbean.TabularData;
+import javax.management.openmbean.TabularDataSupport;
 import org.junit.jupiter.api.Test;
 
 /** What is read of an MBean, and the text that rules see. The texts are those of jmx_exporter 1.0.1. */
@@ -69,6 +76,13 @@ class RuleLeavesTest {
     void keysKeepTheirOrderAndTheirQuotes() throws Exception {
         beans.add("m:z=\"x,y=1\",a= b ,e=", "V", 1);
         assertThat(texts()).containsExactly("m<z=\\\"x,y=1\\\", a= b , e=><>V: 1");
+    }
+
+    @Test
+    void aQuotedKeyEndsOnlyAtAQuoteThatIsNotEscaped() throws Exception {
+        beans.add("m:a=" + ObjectName.quote("\",x=\\") + ",b=\"\",c=\\", "V", 1);
+        beans.serve(rules(rule("m<a=.{9}, b=\"\", c=.><>V", "v")));
+        assertThat(beans.samples()).containsExactly("v 1");
     }
 
     @Test
@@ -135,6 +149,38 @@ class RuleLeavesTest {
         beans.add("m:type=M", "Deep", deep, "Good", 1);
         beans.serve(rules(JmxRule.builder()));
         assertThat(beans.scrape()).contains("\nm_M_Good 1\n", errors(1)).doesNotContain("Deep");
+    }
+
+    @Test
+    void ofAValueWithMoreThan100000RowsAndItemsOnlyTheRestIsLost() throws Exception {
+        CompositeData row = composite("k", "a", "value", 1);
+        TabularData one = table("k", row);
+        TabularData large = new TabularDataSupport(one.getTabularType()) {
+            @Override
+            public Collection<Object> values() {
+                return Collections.nCopies(50_001, row);
+            }
+        };
+        beans.add("m:type=M", "Large", large, "Small", one);
+        beans.serve(rules(rule("<>Small", "small")));
+        assertThat(beans.scrape()).contains("\nsmall 1\n", errors(1));
+    }
+
+    @Test
+    void anAnswerThatIsNullOrHasOtherObjectsCostsOnlyWhatItLacks() throws Exception {
+        AttributeList odd = new AttributeList();
+        odd.addAll(Arrays.asList(5L, null, new Attribute("Unasked", 1), new Attribute("B", 2)));
+        for (AttributeList answer : Arrays.asList(odd, null)) {
+            MapMBean bean = new MapMBean("A", 1, "B", 2) {
+                @Override
+                public AttributeList getAttributes(String[] names) {
+                    return answer;
+                }
+            };
+            beans.server.registerMBean(bean, new ObjectName("m:type=" + (answer == null ? "Null" : "Odd")));
+        }
+        assertThat(texts()).containsExactly("m<type=Odd><>B: 2");
+        assertThat(beans.scrape()).contains(errors(0));
     }
 
     @Test

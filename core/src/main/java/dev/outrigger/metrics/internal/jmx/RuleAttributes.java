@@ -83,8 +83,12 @@ final class RuleAttributes {
         this.listed = listed;
         this.uselessByType = uselessByType;
         // Each call looks its kind up. With texts of its own for each MBean, that takes a tenth of a scrape.
-        String type = bean.getKeyProperty("type");
-        this.kind = new Kind(bean.getDomain().intern(), type == null ? null : type.intern(), null);
+        String type = keys.stream()
+                .filter(key -> key.name().equals("type"))
+                .map(Key::value)
+                .findFirst()
+                .orElse(null);
+        this.kind = new Kind(bean.getDomain().intern(), type, null);
     }
 
     /** See {@link JmxBean#kind()}. For any thread. */
@@ -159,7 +163,7 @@ final class RuleAttributes {
             }
         }
         stale |= !now.equals(slots);
-        slots = now;
+        slots = now.size() > 1 ? now : Map.copyOf(now); // A small map, for the many MBeans that have one value.
         scrapesLeft.set((fixed ? JmxBean.SCRAPES_UNTIL_REFRESH_OF_FIXED : JmxBean.SCRAPES_UNTIL_REFRESH) - 1);
     }
 
@@ -237,17 +241,34 @@ final class RuleAttributes {
         return values;
     }
 
-    /** Returns the keys in the order of registration, which only the text of a name has. */
+    /**
+     * Returns the keys in the order of registration, which only the text of a name has. Their texts are shared, and
+     * {@code getKeyProperty} is avoided: it leaves a map in the name that is nearly as large as the plans.
+     */
     private static List<Key> keysOf(ObjectName bean) {
         List<Key> keys = new ArrayList<>();
         String text = bean.getKeyPropertyListString();
         int start = 0;
         while (start < text.length()) {
-            String name = text.substring(start, text.indexOf('=', start));
-            String value = bean.getKeyProperty(name);
-            keys.add(new Key(name, value));
-            start += name.length() + value.length() + 2;
+            int equals = text.indexOf('=', start);
+            int end = endOfValue(text, equals + 1);
+            keys.add(new Key(
+                    text.substring(start, equals).intern(),
+                    text.substring(equals + 1, end).intern()));
+            start = end + 1;
         }
         return List.copyOf(keys);
+    }
+
+    private static int endOfValue(String text, int start) {
+        if (!text.startsWith("\"", start)) {
+            int comma = text.indexOf(',', start);
+            return comma < 0 ? text.length() : comma;
+        }
+        int end = start + 1;
+        while (text.charAt(end) != '"') {
+            end += text.charAt(end) == '\\' ? 2 : 1;
+        }
+        return end + 1;
     }
 }
