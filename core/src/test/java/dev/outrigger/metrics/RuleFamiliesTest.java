@@ -189,6 +189,16 @@ class RuleFamiliesTest {
     }
 
     @Test
+    void ofTwoSourcesWithRulesTheFirstDescribesTheScrapeAndThatIsNoError() throws Exception {
+        beans.add("m:type=M", "V", 1);
+        beans.serve(
+                beans.all.withRules(rules(rule("<>V", "a")).build()),
+                beans.all.withRules(rules(rule("<>V", "b")).build()));
+        assertThat(beans.scrape()).contains("\na 1\n", "\nb 1\n").containsOnlyOnce("\njmx_scrape_error 0\n");
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
     void theSupplierIsAskedAtEachScrapeAndItsFailureSetsTheError() throws Exception {
         beans.add("m:type=M", "V", 1);
         AtomicReference<JmxRules> current = new AtomicReference<>(rules().build());

@@ -119,7 +119,7 @@ public final class MetricsCollector {
             if (Collections.disjoint(names, metadata.usedNames())) {
                 names.addAll(metadata.usedNames());
                 families.add(new SourceFamily(source, family));
-            } else {
+            } else if (!family.content().isDispensable()) {
                 lose(source, clash(family));
             }
         }

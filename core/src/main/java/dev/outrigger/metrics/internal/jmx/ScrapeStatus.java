@@ -5,7 +5,10 @@ import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.FixedLabels;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
+import dev.outrigger.metrics.internal.model.SampleReader;
+import dev.outrigger.metrics.internal.model.Samples;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The metrics with which jmx_exporter describes a scrape. */
@@ -37,6 +40,20 @@ final class ScrapeStatus {
     private static Family family(Metadata metadata, double value) {
         RecordedSamples samples = new RecordedSamples(MetricType.GAUGE, 1);
         samples.add(FixedLabels.NONE, value);
-        return new Family(metadata, samples, false);
+        return new Family(metadata, new Dispensable(samples), false);
+    }
+
+    /** A host may have several sources with rules, and each has these metrics. */
+    private record Dispensable(Samples samples) implements Samples {
+
+        @Override
+        public SampleReader read(int suffixes, Consumer<Throwable> losses) {
+            return samples.read(suffixes, losses);
+        }
+
+        @Override
+        public boolean isDispensable() {
+            return true;
+        }
     }
 }

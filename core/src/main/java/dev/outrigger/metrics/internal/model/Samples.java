@@ -29,6 +29,11 @@ public interface Samples {
         return "";
     }
 
+    /** Returns whether it is no error if an earlier source has the name of the family. */
+    default boolean isDispensable() {
+        return false;
+    }
+
     /** Called after the samples are written, so that the source can warn if its native buckets are lost. */
     default void served(boolean withNativeBuckets) {}
 }
