@@ -52,11 +52,11 @@ class RuleExplanationTest {
                   m<type=M><>debt: -1
                     f.yml:1 loses debt_total{t="M"}: A counter is negative. Give the rule the type GAUGE.
                   m<type=M><>Size: 2
-                    no rule matches
+                    no rule matches; some see m<type=M><>size: 2
                   m<type=M><>Name: a
                     f.yml:2 drops it: the value is text, and the rule sets no value
                   m<type=M><>Text: a\\nb\\u001b
-                    no rule matches
+                    no rule matches; some see m<type=M><>text: a\\nb\\u001b
                   m<type=M><>List
                     rules do not see the class %s
 
@@ -77,6 +77,15 @@ class RuleExplanationTest {
         JmxSource source = beans.serve(rules(rule("<>V", "v")));
         beans.scrape();
         assertThat(source.explain("m:type=A")).contains("gives untyped v{_objectname=\"m<type=A><>V\"} 1.0\n");
+    }
+
+    @Test
+    void aValueWithoutAMatchIsAlsoShownAsRulesWithSnakeCaseOrCacheSeeIt() throws Exception {
+        beans.add("m:type=M", "OpenFiles", 5);
+        JmxSource source = beans.serve(
+                rules(rule("OpenFiles", "a").attrNameSnakeCase(true), rule(": (\\d+)", "b").cache(true)));
+        assertThat(source.explain("m:*"))
+                .contains("no rule matches; some see m<type=M><>open_files: 5; some see m<type=M><>OpenFiles: <cache>\n");
     }
 
     @Test

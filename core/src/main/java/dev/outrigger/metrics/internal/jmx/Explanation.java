@@ -1,5 +1,7 @@
 package dev.outrigger.metrics.internal.jmx;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.outrigger.metrics.internal.jmx.RuleBean.Layout;
 import dev.outrigger.metrics.internal.jmx.RuleBean.Reading;
 import dev.outrigger.metrics.internal.jmx.RuleFamily.Member;
@@ -37,6 +39,10 @@ final class Explanation {
     private final int found;
     private final RuleSet rules;
     private final JmxSelection selection;
+
+    /** One rule for each form of the text, which {@code attrNameSnakeCase} and {@code cache} change. */
+    private final List<Rule> viewpoints;
+
     private final Set<Rule> matched = ConcurrentHashMap.newKeySet();
 
     /** When there are none, MBeans are still read to find the rules that match, but nothing else of them is kept. */
@@ -55,6 +61,9 @@ final class Explanation {
         this.found = found;
         this.rules = rules;
         this.selection = selection;
+        Map<List<Boolean>, Rule> byForm = new LinkedHashMap<>();
+        rules.rules().forEach(rule -> byForm.putIfAbsent(List.of(rule.fields().snakeCase(), rule.fields().cache()), rule));
+        this.viewpoints = List.copyOf(byForm.values());
     }
 
     RuleSet rules() {
@@ -174,7 +183,14 @@ final class Explanation {
             int position = outcome instanceof Series ? seriesCount++ : -1;
             Rule rule = outcome.rule();
             if (rule == null) {
-                add(leaf.text(false) + ": " + value, "no rule matches", position);
+                String text = leaf.text(false) + ": " + value;
+                String others = viewpoints.stream()
+                        .map(each -> each.text(leaf, value))
+                        .filter(seen -> !seen.equals(text))
+                        .distinct()
+                        .map(seen -> "; some see " + seen)
+                        .collect(joining());
+                add(text, "no rule matches" + others, position);
             } else if (outcome instanceof Outcome.Dropped dropped) {
                 add(rule.text(leaf, value), rule.origin() + " drops it: " + dropped.reason(), position);
             } else if (outcome instanceof Outcome.Lost lost) {
