@@ -132,7 +132,8 @@ public final class JmxSource implements MetricsSource {
      * rule} if the rule fails, if it is a negative counter, or if any other source has its name.
      *
      * <p>The source also serves {@code jmx_scrape_duration_seconds}, {@code jmx_scrape_cached_beans} and
-     * {@code jmx_scrape_error}, which is 1 if the scrape could not list the MBeans or had no time for all of them.
+     * {@code jmx_scrape_error}, which is 1 if the scrape could not list the MBeans or had no time for all of them. Of
+     * several sources with rules, only the first serves these three.
      */
     public JmxSource withRules(JmxRules rules) {
         requireNonNull(rules, "rules");

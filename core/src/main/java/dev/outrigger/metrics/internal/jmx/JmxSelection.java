@@ -58,7 +58,8 @@ public final class JmxSelection {
     }
 
     boolean reads(ObjectName bean) {
-        return included.stream().anyMatch(pattern -> pattern.apply(bean))
+        // Even the wildcard would leave a map of the keys in each name.
+        return included.stream().anyMatch(pattern -> pattern.equals(ObjectName.WILDCARD) || pattern.apply(bean))
                 && excluded.stream().noneMatch(pattern -> pattern.apply(bean));
     }
 

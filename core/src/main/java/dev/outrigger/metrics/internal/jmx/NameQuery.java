@@ -28,8 +28,9 @@ final class NameQuery {
         if (count == mbeanCount && recent && known.stream().allMatch(server::isRegistered)) {
             return Optional.empty();
         }
+        Set<ObjectName> names = query.apply(server); // First: if it throws, the next scrape must ask again.
         mbeanCount = count;
         scrapesLeft = SCRAPES_UNTIL_QUERY - 1;
-        return Optional.of(query.apply(server)).filter(names -> !names.equals(known));
+        return names.equals(known) ? Optional.empty() : Optional.of(names);
     }
 }

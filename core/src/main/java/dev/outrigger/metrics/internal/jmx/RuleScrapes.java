@@ -171,10 +171,13 @@ final class RuleScrapes {
         Set<ObjectName> names = new HashSet<>();
         if (!rules.rules().isEmpty()) {
             List<ObjectName> included = rules.selection().included();
-            selection.beans(server).stream()
-                    .filter(name -> included.isEmpty() || included.stream().anyMatch(each -> each.apply(name)))
-                    .forEach(names::add);
-            names.removeIf(name -> !rules.selection().reads(name));
+            if (included.isEmpty()) {
+                names.addAll(selection.beans(server));
+            }
+            // Users include MBeans because a query of all takes many seconds in servers such as WildFly.
+            included.forEach(pattern -> names.addAll(server.queryNames(pattern, null)));
+            names.removeIf(name -> !selection.reads(name));
+            rules.selection().excluded().forEach(pattern -> names.removeIf(pattern::apply));
         }
         return names;
     }
