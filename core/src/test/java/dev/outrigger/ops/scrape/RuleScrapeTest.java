@@ -175,6 +175,7 @@ class RuleScrapeTest {
         }
         assertThat(scrapes.scrape()).contains("\njmx_scrape_error 0\n");
         assertThat(shortScrape()).contains("\nm_slow_total{", "\njmx_scrape_error 1\n");
+        assertThat(log.lines()).singleElement().asString().startsWith("WARN jmx remaining MBeans");
         int before = reads.size();
         scrapes.pass(ofSeconds(1));
         assertThat(reads).hasSize(before);

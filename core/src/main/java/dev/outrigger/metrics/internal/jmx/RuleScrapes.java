@@ -41,6 +41,9 @@ final class RuleScrapes {
     /** An MBean whose planning takes longer counts as one that hangs, such as one with many texts that backtrack. */
     private static final Duration MAX_PLANNING = Duration.ofSeconds(30);
 
+    /** Some MBean is always being read when the time ends, and is not to blame for that. */
+    private static final Duration MIN_HANG = Duration.ofMillis(50);
+
     private final RuleSet rules;
     private final JmxSelection selection;
     private final NameQuery query = new NameQuery(this::names);
@@ -273,10 +276,8 @@ final class RuleScrapes {
 
         @Override
         public Optional<Part> ifLate(@Nullable Duration running) {
-            boolean hangs = running != null && (!bean.isPlanning() || running.compareTo(MAX_PLANNING) > 0);
-            return hangs
-                    ? Optional.empty()
-                    : Optional.of(new Late(tracked.arrival, running != null || bean.layout() == null));
+            boolean hangs = running != null && running.compareTo(bean.isPlanning() ? MAX_PLANNING : MIN_HANG) > 0;
+            return hangs ? Optional.empty() : Optional.of(new Late(tracked.arrival, bean.layout() == null));
         }
 
         @Override
