@@ -129,11 +129,12 @@ final class ReloadedRules implements Supplier<JmxRules> {
         byte[] changed = YamlDocument.contentOf(path);
         if (Arrays.equals(changed, content)) {
             return;
-        } else if (changed.length == 0) {
-            // Most likely somebody is writing it. As an empty file it would serve all MBeans under other names.
-            throw new ExporterFileException(path + ":1", "The file is empty. To serve all MBeans, write {}.");
         }
         YamlDocument document = new YamlDocument(path.toString(), changed);
+        if (document.isBlank()) {
+            // Most likely somebody is writing it. As an empty file it would serve all MBeans under other names.
+            throw new ExporterFileException(path + ":1", "The file has no keys. To serve all MBeans, write {}.");
+        }
         YamlMapping root = document.root();
         file = ExporterFile.read(root, namesOf020);
         content = changed;

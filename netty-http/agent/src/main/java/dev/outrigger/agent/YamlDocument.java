@@ -27,7 +27,6 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
@@ -55,6 +54,7 @@ final class YamlDocument {
     /** An alias or a merge key shows the same key in several mappings. */
     private final Set<Node> readKeys = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    private final boolean blank;
     private final YamlMapping root;
 
     private record Warning(int line, String text) {}
@@ -72,7 +72,8 @@ final class YamlDocument {
         // JSON may be indented with tabs, which YAML forbids.
         text = JSON_START.matcher(decoded).lookingAt() ? INDENT.matcher(decoded).replaceAll(" ") : decoded;
         Node node = compose(text);
-        if (node == null || node.getTag().equals(Tag.NULL)) {
+        blank = node == null || YamlNodes.isNull(node);
+        if (node == null || blank) {
             warn(1, "The file has no keys, so all MBeans are served under their default names.");
             root = mapping("", 1, Map.of());
         } else if (node instanceof MappingNode mapping) {
@@ -113,8 +114,9 @@ final class YamlDocument {
         LoaderOptions options = new LoaderOptions();
         // Nothing here expands aliases, so many of them do no harm.
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
+        StreamReader reader = new StreamReader(text);
         try {
-            return new Composer(new ParserImpl(new StreamReader(text), options), new Resolver(), options)
+            return new Composer(new ParserImpl(reader, options), new Resolver(), options)
                     .getSingleNode();
         } catch (MarkedYAMLException e) {
             Mark mark = e.getProblemMark();
@@ -125,7 +127,9 @@ final class YamlDocument {
                     before.split("\n", -1).length,
                     String.format(Locale.ROOT, "YAML does not allow the character U+%04X. Remove it.", e.getCodePoint()));
         } catch (YAMLException e) {
-            throw fault(1, "Cannot read the YAML: " + e.getMessage());
+            throw fault(reader.getLine() + 1, "Cannot read the YAML: " + e.getMessage());
+        } catch (RuntimeException e) { // As for an escape whose number is too large. The message would quote the text.
+            throw fault(reader.getLine() + 1, "Cannot read the YAML in column " + (reader.getColumn() + 1) + ". Put the text in single quotes.");
         }
     }
 
@@ -138,6 +142,11 @@ final class YamlDocument {
 
     static int line(Node node) {
         return node.getStartMark().getLine() + 1;
+    }
+
+    /** Tells whether the file has nothing but space, comments and markers. */
+    boolean isBlank() {
+        return blank;
     }
 
     YamlMapping root() {

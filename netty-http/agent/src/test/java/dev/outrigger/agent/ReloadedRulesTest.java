@@ -96,10 +96,12 @@ class ReloadedRulesTest {
 
         Path file = write("");
         assertThat(rules.get()).isSameAs(first);
+        write("---\n# All that a template has left.\n");
+        assertThat(rules.get()).isSameAs(first);
         Files.delete(file);
 
         assertThat(List.of(rules.get(), rules.get())).containsOnly(first);
-        assertThat(rules.failures()).isOne();
+        assertThat(rules.failures()).isEqualTo(2);
         assertThat(log).hasSize(2).last().asString().contains("The file is gone");
     }
 
