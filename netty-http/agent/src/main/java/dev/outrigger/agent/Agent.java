@@ -45,6 +45,12 @@ final class Agent {
             throw new IllegalStateException(
                     "module java.management: missing (expected: in this runtime, or in --add-modules)");
         }
+        if (arguments.areOfExporter() && arguments.value("port").isEmpty()) {
+            String file = arguments.value("exporter-config").orElseThrow();
+            // Refuses openTelemetry, for which this form exists.
+            ConfiguredExporter.check(file, System.getenv(), line -> {});
+            throw new IllegalArgumentException("port: none (expected: [host:]port:file, as in 9404:" + file + ")");
+        }
         configureNetty();
         new Agent(AgentSettings.read(arguments, System.getenv()), arguments.areOfExporter()).start();
     }

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The options behind the name of the jar: {@code name=value,…}, or jmx_exporter's {@code [host:]port:file}. Faults are kept for later, since they
+ * The options behind the name of the jar: {@code name=value,…}, or jmx_exporter's {@code [[host:]port:]file}. Faults are kept for later, since they
  * must not end a tool. Runs on Java 8.
  */
 final class Arguments {
@@ -21,6 +21,9 @@ final class Arguments {
     private static final Pattern OF_EXPORTER =
             Pattern.compile("(?s)(?:(?:([\\w.-]+)|\\[([^\\]=,]+)\\]):)?(\\d{1,5}):(.+)");
 
+    /** With this, the exporter opens no port. */
+    private static final Pattern ONLY_FILE = Pattern.compile("(?:[A-Za-z]:)?[^=,:]*\\.(?:ya?ml|json)");
+
     private final boolean ofExporter;
     private final Map<String, String> values = new LinkedHashMap<>();
     private final List<String> faults = new ArrayList<>();
@@ -29,8 +32,12 @@ final class Arguments {
         // Quotes within a variable such as KAFKA_OPTS reach the JVM.
         String options = unquoted(text);
         Matcher exporter = OF_EXPORTER.matcher(options);
-        ofExporter = exporter.matches();
-        if (ofExporter) {
+        boolean onlyFile = ONLY_FILE.matcher(options).matches();
+        ofExporter = onlyFile || exporter.matches();
+        if (onlyFile) {
+            values.put("exporter-config", options);
+            return;
+        } else if (ofExporter) {
             String host = exporter.group(1) == null ? exporter.group(2) : exporter.group(1);
             if (host != null) {
                 values.put("address", host);
@@ -39,7 +46,7 @@ final class Arguments {
             values.put("exporter-config", exporter.group(4));
             return;
         }
-        if (options.matches("(?s)[^=,]*:.*|\\d+|[^=,]*\\.(ya?ml|json)")) {
+        if (options.matches("(?s)[^=,]*:.*|\\d+")) {
             faults.add("option: '" + options + "' (expected: [host:]port:file, as in 9404:kafka.yml or [::1]:9404:kafka.yml,"
                     + " or name=value, as in port=9180,node-id=n1)");
         }
@@ -63,7 +70,7 @@ final class Arguments {
         return text.trim().replaceFirst("^\"([^\"]*)\"$|^'([^']*)'$", "$1$2");
     }
 
-    /** Tells whether the options have the form of jmx_exporter. They then give the settings address, port and exporter-config. */
+    /** Tells whether the options have the form of jmx_exporter. They then give exporter-config, and may give address and port. */
     boolean areOfExporter() {
         return ofExporter;
     }

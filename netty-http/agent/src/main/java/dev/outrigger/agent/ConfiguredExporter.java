@@ -6,11 +6,11 @@ import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.settings.Settings;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** All that a file of jmx_exporter adds to a sidecar. Without such a file, nothing behind this class is loaded. */
 final class ConfiguredExporter {
@@ -36,17 +36,17 @@ final class ConfiguredExporter {
     }
 
     /**
-     * Reads a file as a start does, and prints its warnings and a summary.
+     * Reads a file as a start does, and passes on its warnings and a summary, line by line.
      *
      * @throws ExporterFileException if the file cannot be used
      */
-    static void check(String file, Map<String, String> environment, PrintStream out) {
+    static void check(String file, Map<String, String> environment, Consumer<String> out) {
         YamlDocument document = new ReloadedRules.First(Path.of(file)).document();
         ExporterHttp.read(document.root(), environment);
         int rules = ExporterFile.read(document.root(), false).ruleCount();
         List<String> warnings = document.warnings();
-        warnings.forEach(out::println);
-        out.println(file + ": The agent accepts this file. Rules: " + rules + ". Warnings: " + warnings.size() + ".");
+        warnings.forEach(out);
+        out.accept(file + ": The agent accepts this file. Rules: " + rules + ". Warnings: " + warnings.size() + ".");
     }
 
     boolean hasTls() {

@@ -9,6 +9,7 @@ public final class Launcher {
 
     static final String PREFIX = "outrigger-agent: ";
 
+    private static final String WITHOUT_AGENT = "WARN The process runs without the agent, and so without metrics. ";
     private static final int LOWEST_JAVA = 17;
     private static final int WRONG_USAGE = 2;
 
@@ -24,9 +25,14 @@ public final class Launcher {
         Arguments arguments = new Arguments(options == null ? "" : options);
         try {
             String mainClass = MainClassFilter.mainClass(System.getProperties());
-            if (new MainClassFilter(arguments, System.getenv()).accepts(mainClass)) {
+            MainClassFilter filter = new MainClassFilter(arguments, System.getenv());
+            if (filter.accepts(mainClass)) {
                 requireNewJava();
                 Agent.start(arguments);
+            } else if (arguments.areOfExporter() && !filter.isSetByUser()) {
+                // The exporter would serve this program, which may be another server, such as Kafka Connect.
+                print(WITHOUT_AGENT + "The preset is for another program. Unset OUTRIGGER_PRESET, or if it fits, set"
+                        + " OUTRIGGER_MAIN_CLASS=" + (mainClass.isEmpty() ? "any" : mainClass));
             }
         } catch (SecurityException e) {
             // This may be a tool, so the process goes on.
@@ -36,7 +42,7 @@ public final class Launcher {
             if (!arguments.areOfExporter() || e instanceof ExporterFileException) {
                 exit(describe(e));
             } else {
-                print("WARN The process runs without the agent, and so without metrics. " + describe(e));
+                print(WITHOUT_AGENT + describe(e));
             }
         }
     }
@@ -80,7 +86,7 @@ public final class Launcher {
                 throw new IllegalArgumentException("check: " + (arguments.length - 1) + " files (expected: check FILE)");
             }
             requireNewJava();
-            ConfiguredExporter.check(arguments[1], System.getenv(), System.out);
+            ConfiguredExporter.check(arguments[1], System.getenv(), System.out::println);
         } catch (RuntimeException | LinkageError e) {
             exit(describe(e));
         }

@@ -95,11 +95,9 @@ final class MainClassFilter {
     }
 
     boolean accepts(String mainClass) {
-        Map<String, String> none = Collections.emptyMap();
-        Map<String, String> file =
-                find("config", none).map(MainClassFilter::read).orElse(none);
+        Map<String, String> file = file();
         Map<String, String> preset =
-                find("preset", file).flatMap(Presets::settings).orElse(none);
+                find("preset", file).flatMap(Presets::settings).orElse(Collections.emptyMap());
         try {
             List<String> names = parse(find("main-class", file).orElse(preset.getOrDefault("main-class", "*")));
             return names.contains("*") || names.contains(mainClass);
@@ -107,6 +105,16 @@ final class MainClassFilter {
             return true; // The start reports the value. Otherwise a server would run without probes, and without a
             // word.
         }
+    }
+
+    /** Tells whether the setting comes from another source than a preset. */
+    boolean isSetByUser() {
+        return find("main-class", file()).isPresent();
+    }
+
+    private Map<String, String> file() {
+        Map<String, String> none = Collections.emptyMap();
+        return find("config", none).map(MainClassFilter::read).orElse(none);
     }
 
     private Optional<String> find(String name, Map<String, String> file) {

@@ -80,7 +80,7 @@ class ExporterArgumentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"9404", "9404:", "kafka.yml", ":9404:a.yml", "::1:9404:a.yml", "940404:a.yml"})
+    @ValueSource(strings = {"9404", "9404:", ":9404:a.yml", "::1:9404:a.yml", "940404:a.yml"})
     void aMalformedArgumentShowsItsForm(String argument) {
         assertThatThrownBy(() -> settings(argument, Map.of())).hasMessageContaining("(expected: [host:]port:file");
     }

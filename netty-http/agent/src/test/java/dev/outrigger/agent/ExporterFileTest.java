@@ -7,13 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.metrics.JmxRules;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -33,9 +32,9 @@ class ExporterFileTest {
     }
 
     private static String check(Path file) {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        ConfiguredExporter.check(file.toString(), Map.of(), new PrintStream(output, true, UTF_8));
-        return output.toString(UTF_8);
+        StringJoiner output = new StringJoiner("\n");
+        ConfiguredExporter.check(file.toString(), Map.of(), output::add);
+        return output.toString();
     }
 
     @ParameterizedTest
@@ -186,6 +185,7 @@ class ExporterFileTest {
             rules: [];password: *hunter2                   | 2 | Invalid YAML
             rules: [];---;rules: []                        | 2 | single document
             rules: [];# \001 a                             | 2 | U+0001
+            rules: [];x: "\\UFFFFFFFF"                     | 2 | Cannot read the YAML
             x: !!hunter2 a                                 | 1 | Invalid YAML
             x: !vault hunter2                              | 1 | begins with '!'
             rules:;- {};- pattern: (                       | 3 | Unclosed group

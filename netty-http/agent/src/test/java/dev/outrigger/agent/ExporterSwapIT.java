@@ -83,6 +83,39 @@ class ExporterSwapIT {
     }
 
     @Test
+    void aFileWithoutAPortEndsTheProcessOnlyIfItAsksToPush() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.yml"), "{}");
+        List<String> command = List.of(JAVA, "-XX:TieredStopAtLevel=1", "-javaagent:" + JAR + "=" + file, "-version");
+
+        Running.Outcome idle = Running.toEnd(command, "");
+        Files.writeString(file, "openTelemetry: {}");
+        Running.Outcome pushing = Running.toEnd(command, "");
+
+        assertThat(idle.output()).contains("WARN The process runs without the agent", "9404:" + file);
+        assertThat(idle.code()).isZero();
+        assertThat(pushing.output()).hasLineCount(1).contains("a.yml:1: The agent cannot push metrics");
+        assertThat(pushing.code()).isEqualTo(2);
+    }
+
+    @Test
+    void aPresetForAnotherProgramDoesNotTakeItsMetricsInSilence() throws IOException, InterruptedException {
+        ProcessBuilder program = new ProcessBuilder(JAVA, agent(0, "{}"), "-jar", JAR, "--version");
+        program.environment().put("OUTRIGGER_PRESET", "kafka");
+        assertThat(errorsOf(program))
+                .hasLineCount(1)
+                .contains("WARN", "without metrics", "OUTRIGGER_MAIN_CLASS=" + Launcher.class.getName());
+
+        program.environment().put("OUTRIGGER_MAIN_CLASS", "kafka.Kafka");
+        assertThat(errorsOf(program)).isEmpty();
+    }
+
+    private String errorsOf(ProcessBuilder program) throws IOException, InterruptedException {
+        Path errors = directory.resolve("errors");
+        assertThat(program.redirectError(errors.toFile()).start().waitFor()).isZero();
+        return Files.readString(errors);
+    }
+
+    @Test
     void withoutAFileNothingOfTheExporterIsLoaded() throws IOException {
         int port = FreePorts.next();
         Path classes = directory.resolve("classes.log");
