@@ -58,6 +58,11 @@
         <property name="checks" value="ParameterNumber"/>
         <property name="files" value="[/\\]BackupPolicy\.java"/>
     </module>
+    <!-- MBeans have attributes of the type Date. -->
+    <module name="SuppressionSingleFilter">
+        <property name="checks" value="IllegalType"/>
+        <property name="files" value="[/\\]LeafWalk\.java"/>
+    </module>
     <!-- Files that are older than the check of their module, and do not pass it. Never add one. -->
     <module name="SuppressionSingleFilter">
         <property name="checks" value="HideUtilityClassConstructor"/>

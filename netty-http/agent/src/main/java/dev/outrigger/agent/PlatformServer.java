@@ -118,6 +118,7 @@ final class PlatformServer extends ReadOnlyServer {
      * Returns the platform's server, and before it the first one that the host has created, if that is another. Tomcat and Spring register in the
      * first server that they find, which is the platform's only if somebody has created it early, as jmx_exporter does.
      */
+    @SuppressWarnings("ReferenceEquality") // equals() would be code of the host.
     private List<MBeanServer> findHostServers() {
         List<MBeanServer> all = allServers.get();
         List<MBeanServer> found = all.size() <= 1

@@ -1,7 +1,6 @@
 package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.internal.rules.Leaf;
-import dev.outrigger.metrics.internal.rules.Leaf.Key;
 import dev.outrigger.metrics.internal.rules.Outcome;
 import dev.outrigger.metrics.internal.rules.Plan;
 import dev.outrigger.metrics.internal.rules.RuleSet;
@@ -21,7 +20,7 @@ final class LeafNode {
     final Leaf leaf;
 
     /** The rows of the latest value by their index, if it was a table. */
-    Map<List<Key>, LeafNode> rows = Map.of();
+    Map<List<Leaf.Key>, LeafNode> rows = Map.of();
 
     private @Nullable Plan plan;
     private @Nullable CompositeType type;
@@ -79,7 +78,7 @@ final class LeafNode {
     }
 
     /** Returns a new node for a row of this table. */
-    LeafNode row(List<Key> keys) {
+    LeafNode row(List<Leaf.Key> keys) {
         return new LeafNode(new Leaf(leaf.domain(), keys, leaf.path(), leaf.attribute(), leaf.description()));
     }
 

@@ -1,7 +1,6 @@
 package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.internal.rules.Leaf;
-import dev.outrigger.metrics.internal.rules.Leaf.Key;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.HashMap;
@@ -87,8 +86,8 @@ abstract class LeafWalk {
     private void visitRows(LeafNode node, TabularData table, int depth) {
         table();
         List<String> index = List.copyOf(table.getTabularType().getIndexNames());
-        Map<List<Key>, LeafNode> before = node.rows;
-        Map<List<Key>, LeafNode> now = new HashMap<>();
+        Map<List<Leaf.Key>, LeafNode> before = node.rows;
+        Map<List<Leaf.Key>, LeafNode> now = new HashMap<>();
         node.rows = now;
         for (Object each : table.values()) {
             if (!takePart(node)) {
@@ -96,7 +95,7 @@ abstract class LeafWalk {
             }
             try {
                 CompositeData columns = (CompositeData) each;
-                List<Key> keys = keys(node.leaf.keys(), columns, index);
+                List<Leaf.Key> keys = keys(node.leaf.keys(), columns, index);
                 LeafNode row = before.get(keys);
                 row = row == null ? node.row(keys) : row;
                 now.put(row.leaf.keys(), row);
@@ -107,8 +106,8 @@ abstract class LeafWalk {
         }
     }
 
-    private static List<Key> keys(List<Key> outer, CompositeData columns, List<String> index) {
-        List<Key> keys = new ArrayList<>(outer.size() + index.size());
+    private static List<Leaf.Key> keys(List<Leaf.Key> outer, CompositeData columns, List<String> index) {
+        List<Leaf.Key> keys = new ArrayList<>(outer.size() + index.size());
         keys.addAll(outer);
         for (String column : index) {
             String name = column;
@@ -128,10 +127,10 @@ abstract class LeafWalk {
     }
 
     /** The item of a composite index replaces a key of its name. */
-    private static void put(List<Key> keys, String name, @Nullable Object cell) {
+    private static void put(List<Leaf.Key> keys, String name, @Nullable Object cell) {
         if (cell != null) {
             int position = indexOf(keys, name);
-            Key key = new Key(name, JmxValues.text(cell));
+            Leaf.Key key = new Leaf.Key(name, JmxValues.text(cell));
             if (position < 0) {
                 keys.add(key);
             } else {
@@ -140,7 +139,7 @@ abstract class LeafWalk {
         }
     }
 
-    private static int indexOf(List<Key> keys, String name) {
+    private static int indexOf(List<Leaf.Key> keys, String name) {
         int position = keys.size() - 1;
         while (position >= 0 && !keys.get(position).name().equals(name)) {
             position--;

@@ -2,7 +2,6 @@ package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.internal.jmx.JmxBean.Kind;
 import dev.outrigger.metrics.internal.rules.Leaf;
-import dev.outrigger.metrics.internal.rules.Leaf.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -30,7 +29,7 @@ final class RuleAttributes {
             Set.of("SystemProperties", "ClassPath", "BootClassPath", "LibraryPath");
 
     private final ObjectName bean;
-    private final List<Key> keys;
+    private final List<Leaf.Key> keys;
     private final Predicate<String> listed;
     private final Predicate<Slot> uselessByType;
     private final AtomicInteger scrapesLeft = new AtomicInteger();
@@ -85,7 +84,7 @@ final class RuleAttributes {
         // Each call looks its kind up. With texts of its own for each MBean, that takes a tenth of a scrape.
         String type = keys.stream()
                 .filter(key -> key.name().equals("type"))
-                .map(Key::value)
+                .map(Leaf.Key::value)
                 .findFirst()
                 .orElse(null);
         this.kind = new Kind(bean.getDomain().intern(), type, null);
@@ -245,14 +244,14 @@ final class RuleAttributes {
      * Returns the keys in the order of registration, which only the text of a name has. Their texts are shared, and
      * {@code getKeyProperty} is avoided: it leaves a map in the name that is nearly as large as the plans.
      */
-    private static List<Key> keysOf(ObjectName bean) {
-        List<Key> keys = new ArrayList<>();
+    private static List<Leaf.Key> keysOf(ObjectName bean) {
+        List<Leaf.Key> keys = new ArrayList<>();
         String text = bean.getKeyPropertyListString();
         int start = 0;
         while (start < text.length()) {
             int equals = text.indexOf('=', start);
             int end = endOfValue(text, equals + 1);
-            keys.add(new Key(
+            keys.add(new Leaf.Key(
                     text.substring(start, equals).intern(),
                     text.substring(equals + 1, end).intern()));
             start = end + 1;

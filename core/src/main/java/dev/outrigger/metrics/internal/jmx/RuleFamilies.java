@@ -51,7 +51,7 @@ final class RuleFamilies {
             this.layouts = layouts;
             this.families = families;
             this.offsets = new int[layouts.length + 1];
-            Map<Layout, Integer> starts = new IdentityHashMap<>(layouts.length);
+            IdentityHashMap<Layout, Integer> starts = new IdentityHashMap<>(layouts.length);
             for (int i = 0; i < layouts.length; i++) {
                 starts.put(layouts[i], offsets[i]);
                 offsets[i + 1] = offsets[i] + layouts[i].series.size();

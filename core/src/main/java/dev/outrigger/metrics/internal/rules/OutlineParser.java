@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutlineParser {
 
+    private static final Step NOTHING = new Step.Sequence(List.of());
+
     private static final String ASCII = IntStream.range(0, 128).mapToObj(Character::toString).collect(joining());
     private static final int MAX_DEPTH = 32;
 
@@ -143,7 +145,7 @@ final class OutlineParser {
         Matcher opening = take(FLAGS);
         if (opening != null) {
             flags += opening.group(1).isEmpty() ? "" : "(?" + opening.group(1) + ")";
-            return opening.group(2).equals(")") ? Step.NOTHING : body(outerFlags);
+            return opening.group(2).equals(")") ? NOTHING : body(outerFlags);
         }
         opening = take(GROUP);
         if (opening == null) {
@@ -214,7 +216,7 @@ final class OutlineParser {
                     ? new Step.Run(member, TAKES_ALL.matcher(quantifier).matches(), false)
                     : new Step.Loop(once);
         }
-        Step all = OPTIONAL.matcher(quantifier).matches() ? new Step.Choice(List.of(some, Step.NOTHING)) : some;
+        Step all = OPTIONAL.matcher(quantifier).matches() ? new Step.Choice(List.of(some, NOTHING)) : some;
         boolean possessive = quantifier.length() > 1 && quantifier.endsWith("+");
         return possessive ? new Step.Sequence(List.of(peek(all, hasCaptures), all)) : all;
     }

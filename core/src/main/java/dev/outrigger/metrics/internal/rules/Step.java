@@ -7,8 +7,6 @@ import java.util.List;
 /** A part of an {@link Outline}. It may reach more positions than the regular expression does, but never fewer. */
 sealed interface Step {
 
-    Step NOTHING = new Sequence(List.of());
-
     /** Returns the positions at which this part can end if it begins at one of the given ones. Changes neither set. */
     BitSet after(BitSet from, Walk walk);
 
