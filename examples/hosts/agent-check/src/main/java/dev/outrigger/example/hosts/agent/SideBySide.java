@@ -148,6 +148,7 @@ public final class SideBySide {
                     .stream().map(Difference::fact).collect(toSet());
             lasting = found.stream()
                     .filter(difference -> earlier.contains(difference.fact()))
+                    .filter(difference -> !Tolerance.isHelpOfAnotherMBean(difference))
                     .toList();
             before = after;
         }

@@ -60,6 +60,21 @@ enum Tolerance {
         return Stream.of(values()).anyMatch(tolerance -> tolerance.covers.test(version, ofExporter, difference));
     }
 
+    /**
+     * Accepts, in a real product, the default help of another MBean of the same family. Both programs take the MBeans in
+     * the order of a hash table, but within one bucket their orders differ. The generated cases test the order exactly.
+     */
+    static boolean isHelpOfAnotherMBean(Difference difference) {
+        return difference.fact().kind() == Kind.HELP
+                && difference.exporter() != null
+                && difference.agent() != null
+                && withoutKeys(difference.exporter()).equals(withoutKeys(difference.agent()));
+    }
+
+    private static String withoutKeys(String help) {
+        return help.replaceFirst(":name=.*,type=.*,attribute=", ":");
+    }
+
     private static boolean isCounterWithoutEnding(Scrape scrape, String name) {
         return Stream.of(name, name + "_total")
                         .anyMatch(family -> "counter".equals(scrape.facts().get(new Fact(Kind.TYPE, family, ""))))
