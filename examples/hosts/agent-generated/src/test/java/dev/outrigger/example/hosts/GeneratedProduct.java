@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import javax.management.Attribute;
 import javax.management.AttributeList;
@@ -45,6 +46,7 @@ final class GeneratedProduct {
     }
 
     private void show(long newSeed, int newStep) throws JMException {
+        int count = server.getMBeanCount();
         for (ObjectName name : Map.copyOf(registered).keySet()) {
             if (newSeed != seed || registered.get(name).bean.absentIn() == newStep) {
                 server.unregisterMBean(name);
@@ -53,11 +55,29 @@ final class GeneratedProduct {
         }
         seed = newSeed;
         step = newStep;
+        boolean hasAdded = false;
         for (GeneratedBean bean : GeneratedBean.of(seed)) {
             ObjectName name = new ObjectName(bean.name());
             if (bean.absentIn() != step && registered.putIfAbsent(name, new Bean(bean)) == null) {
                 server.registerMBean(registered.get(name), name);
+                hasAdded = true;
             }
+        }
+        if (server.getMBeanCount() == count && hasAdded) {
+            changeCount();
+        }
+    }
+
+    /**
+     * An accepted difference: the agent finds a new MBean up to three scrapes later if one that it does not read has gone
+     * at the same time, so that the server has as many as before.
+     */
+    private void changeCount() throws JMException {
+        ObjectName name = new ObjectName("java.filler:type=Filler");
+        if (server.isRegistered(name)) {
+            server.unregisterMBean(name);
+        } else {
+            server.registerMBean(new Bean(new GeneratedBean("java.filler", List.of(), List.of(), 0)), name);
         }
     }
 
