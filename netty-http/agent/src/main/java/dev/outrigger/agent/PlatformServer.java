@@ -30,9 +30,6 @@ final class PlatformServer extends ReadOnlyServer {
     /** Unlike the other MBeans of the JVM, a host cannot get this one and put it into a server of its own. */
     private static final ObjectName DIAGNOSTIC_COMMAND = name("com.sun.management:type=DiagnosticCommand");
 
-    /** To read its attributes starts the recorder. */
-    private static final ObjectName FLIGHT_RECORDER = name("jdk.management.jfr:type=FlightRecorder");
-
     private static final PlatformServer VIEW = new PlatformServer(PlatformServer::allServers, false);
     private static final PlatformServer STRICT_VIEW = new PlatformServer(PlatformServer::allServers, true);
 
@@ -100,7 +97,6 @@ final class PlatformServer extends ReadOnlyServer {
                 logRefusal("list its MBeans", e);
             }
         }
-        names.remove(FLIGHT_RECORDER);
         return names;
     }
 

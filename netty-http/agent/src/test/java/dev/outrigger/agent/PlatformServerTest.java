@@ -92,12 +92,12 @@ class PlatformServerTest {
     }
 
     @Test
-    void besideThePlatformsServerEachMBeanIsThereOnceButTheFlightRecorderIsNot() throws JMException {
+    void besideThePlatformsServerEachMBeanIsThereOnce() throws JMException {
         servers.add(platform);
 
-        assertThat(names(view, "java*:*")).isEqualTo(names(platform, "java*:*"));
-        assertThat(names(platform, "jdk.management.jfr:*")).isNotEmpty();
-        assertThat(names(view, "jdk.management.jfr:*")).isEmpty();
+        assertThat(names(view, "j*:*")).isEqualTo(names(platform, "j*:*"));
+        assertThat(JmxCheck.of(strictView, "jdk.management.jfr:type=FlightRecorder").check())
+                .isEqualTo(HealthResult.healthy());
     }
 
     @Test
