@@ -105,7 +105,11 @@ final class PlatformServer extends ReadOnlyServer {
     public Integer getMBeanCount() {
         int count = JvmServer.INSTANCE.getMBeanCount();
         for (MBeanServer server : findHostServers()) {
-            count += server.getMBeanCount();
+            try {
+                count += server.getMBeanCount();
+            } catch (SecurityException e) {
+                // The count only spares queries. If the host refuses those too, they log it.
+            }
         }
         return count;
     }

@@ -141,6 +141,13 @@ class PlatformServerTest {
     }
 
     @Test
+    void aHostThatRefusesEveryCallCostsNoMetricOfTheJvm() throws Exception {
+        servers.add(guarded(platform, "", PlatformServerTest::refuse));
+
+        assertThat(families(JmxSource.of(view, "*:*"))).contains("java_lang_thread_count");
+    }
+
+    @Test
     void aHostThatAnswersAQueryWithNullHasNoMBeans() throws JMException {
         servers.add(guarded(platform, "query", () -> null));
 
