@@ -200,25 +200,6 @@
                                         <exclude>META-INF/versions/**</exclude>
                                     </excludes>
                                 </filter>
-                                <!-- The series of the JVM have no buckets, quantiles or states. -->
-                                <filter>
-                                    <artifact>io.prometheus:prometheus-metrics-core</artifact>
-                                    <excludes>
-                                        <exclude>**/Histogram*</exclude>
-                                        <exclude>**/CKMSQuantiles*</exclude>
-                                        <exclude>**/SlidingWindow*</exclude>
-                                        <exclude>**/StateSet*</exclude>
-                                        <exclude>**/util/**</exclude>
-                                    </excludes>
-                                </filter>
-                                <!-- See JvmSeries and PoolAllocations. -->
-                                <filter>
-                                    <artifact>io.prometheus:prometheus-metrics-instrumentation-jvm</artifact>
-                                    <excludes>
-                                        <exclude>**/JvmMetrics*</exclude>
-                                        <exclude>**/JvmMemoryPoolAllocationMetrics*</exclude>
-                                    </excludes>
-                                </filter>
                                 <!-- The agent only parses YAML. What writes it, or makes objects of it, stays out. -->
                                 <filter>
                                     <artifact>org.yaml:snakeyaml</artifact>
