@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Compares plans with a match of every rule at every value. {@code -Dplans=1000000} tries more. */
@@ -22,15 +21,23 @@ class RandomPlansTest {
             ".", ".", ".", "\\d", "\\w", "\\S", "\\s", "\\D", "[^:]", "[^,]", "[a-z-]", "[]a>]", "[\\w&&[^7]]", "\\p{L}",
             ":", ": ", ": ", " ", ">", "<>", "=", "a", "N", "A", "E", "7", "42", "-", "\\.", "ty", "é", "\\x3A", "\\Q: \\E",
             "^", "$", "\\b", "\\B", "\\z", "\\1", "(?i)", "(?s)", "(?m)", "(?-i)", "\\n");
-    private static final List<String> OPENINGS =
-            List.of("(", "(", "(", "(", "(", "(?:", "(?:", "(?=", "(?!", "(?<=", "(?<!", "(?>", "(?i:");
+    private static final List<String> RARE_ATOMS = List.of(
+            "\\Q.\\E", "\\Q\\\\E", "\\Q)|\\E", "\\Q\\E", "\\Q7\\E", "\\Q: 4\\E", "[\\Q]:\\E]", "[a[0-9]]", "[^a[^7]]",
+            "[^]a]", "[\\]7]", "[\\p{L}&&[^a]&&\\w]", "[\\s\\S]", "[😀7]", "[^\\x{1F600}]", "[\\uD83D\\uDE00]", "[$]",
+            "\\pN", "\\P{L}", "\\p{IsLatin}", "\\p{Lu}", "\\p{So}", "\\p{Graph}", "\\h", "\\v", "\\V", "\\W", "\\R", "\\X",
+            "\\u0037", "\\u212A", "\\uD83D\\uDE00", "\\x{37}", "\\067", "\\cJ", "\\N{COLON}", "\\r", "\\é", "\\$", "\\ ",
+            "😀", "ſ", "İ", "]", "}", "#", "\\A", "\\Z", "\\G", "\\k<n>", "()", "(?:)", "(|a)", "{2}",
+            "(?iu)", "(?U)", "(?d)", "(?x)", "(?s-m)", ")(", ")(?:", ")|(");
+    private static final List<String> OPENINGS = List.of(
+            "(", "(", "(", "(", "(", "(?:", "(?:", "(?=", "(?!", "(?<=", "(?<!", "(?>", "(?i:", "(?<n>", "(?sm:", "(?iU:");
     private static final List<String> QUANTIFIERS =
-            List.of("*", "*", "+", "+", "?", "*?", "+?", "??", "*+", "++", "?+", "{2}", "{0,3}", "{1,}", "{2,}");
+            List.of("*", "*", "+", "+", "?", "*?", "+?", "??", "*+", "++", "?+", "{2}", "{0,3}", "{1,}", "{2,}",
+                    "{0}", "{0,}", "{1,}?", "{1,}+", "{01,2}");
     private static final List<String> WORDS =
-            List.of("a", "a", "Na", "ty", "7", "42", "a: 7", "A-a", "é", "😀", "a\na", "", "x.y", "aN");
+            List.of("a", "a", "Na", "ty", "7", "42", "a: 7", "A-a", "é", "😀", "a\na", "", "x.y", "aN", "\u212Aſ", "a\r", "e\u0301");
     private static final List<Object> VALUES = List.of(
             7, 0, 42, 42, -1, 777L, 0.5, 0.1f, -1.5e-10, 1e42, Double.NaN, Double.NEGATIVE_INFINITY,
-            new BigDecimal("7E+7"), true, "a", "7", "", "a: b", "a\n7", "😀7", 7);
+            new BigDecimal("7E+7"), true, "a", "7", "", "a: b", "a\n7", "😀7", "7\n", "a\r\n", "\uD83D", 7);
 
     private final Random random = Seeds.newRandom();
 
@@ -48,7 +55,7 @@ class RandomPlansTest {
             kinds.merge(plan.wantsNumbers() ? plan.forNumbers().getClass().getSimpleName() : "Dropped", 1, Integer::sum);
         }
 
-        assertThat(kinds).hasSize(3).allSatisfy((kind, count) -> assertThat(count).as(kind).isGreaterThan(plans / 10));
+        assertThat(kinds).hasSize(3).allSatisfy((kind, count) -> assertThat(count).as(kind).isGreaterThan(plans / 20));
     }
 
     private static void compare(RuleSet rules, Plan plan, Object value) {
@@ -84,7 +91,7 @@ class RandomPlansTest {
             try {
                 double number;
                 if (fields.value() != null) {
-                    number = Double.parseDouble(match.replaceAll(fields.value())) * fields.valueFactor();
+                    number = Double.parseDouble(expand(match, fields.value())) * fields.valueFactor();
                 } else if (value instanceof Boolean) {
                     number = 1;
                 } else if (value instanceof Number given) {
@@ -92,7 +99,7 @@ class RandomPlansTest {
                 } else {
                     return rule + " Dropped";
                 }
-                return rule + " " + match.replaceAll(fields.help()) + " " + number;
+                return rule + " " + expand(match, fields.help()) + " " + number;
             } catch (NumberFormatException e) {
                 return rule + " Dropped";
             } catch (IndexOutOfBoundsException e) {
@@ -102,10 +109,18 @@ class RandomPlansTest {
         return "null Dropped";
     }
 
+    /** Unlike {@code replaceAll}, this keeps to the match of the whole text, also if that ends with a line break. */
+    private static String expand(Matcher match, String template) {
+        StringBuilder result = new StringBuilder();
+        assertThat(match.reset().matches()).isTrue();
+        match.appendReplacement(result, template);
+        return result.toString();
+    }
+
     /** The help shows the groups unchanged, which a name would not. */
     private JmxRule.Builder rule() {
         String pattern = validPattern();
-        int groups = Pattern.compile(pattern).matcher("").groupCount();
+        int groups = Rule.compile(pattern).matcher("").groupCount();
         StringBuilder help = new StringBuilder(random.nextInt(50) == 0 ? "$9" : "");
         for (int group = 1; group <= groups; group++) {
             help.append(random.nextInt(4) == 0 ? "" : "[$" + group + "]");
@@ -136,12 +151,16 @@ class RandomPlansTest {
             StringBuilder branch = new StringBuilder();
             for (int i = random.nextInt(3); i >= 0; i--) {
                 boolean group = depth > 0 && random.nextInt(3) == 0;
-                branch.append(group ? any(OPENINGS) + choice(depth - 1) + ")" : any(ATOMS));
+                branch.append(group ? any(OPENINGS) + choice(depth - 1) + ")" : atom());
                 branch.append(random.nextInt(group ? 4 : 2) == 0 ? any(QUANTIFIERS) : "");
             }
             branches.add(branch.toString());
         } while (random.nextInt(6) == 0);
         return String.join("|", branches);
+    }
+
+    private String atom() {
+        return any(random.nextInt(8) == 0 ? RARE_ATOMS : ATOMS);
     }
 
     private <T> T any(List<T> choices) {
