@@ -55,6 +55,8 @@ final class Match {
         } catch (StackOverflowError e) {
             throw new TooCostlyException("The pattern overflows the stack on this text. Repeat a class instead of a"
                     + " group, as in [ab]* for (a|b)*, or exclude the attribute.");
+        } catch (RuntimeException e) { // Java 17 compiles [\wa&&] and \b{g}, and can then throw on them.
+            throw new TooCostlyException("Java's matcher fails on the pattern. Write it in another way.");
         }
     }
 

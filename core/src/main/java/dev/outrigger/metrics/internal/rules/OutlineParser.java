@@ -57,7 +57,7 @@ final class OutlineParser {
     static Outline parse(String pattern) {
         try {
             return new OutlineParser(pattern).outline();
-        } catch (UnknownSyntaxException | PatternSyntaxException e) {
+        } catch (UnknownSyntaxException | RuntimeException e) { // Java's matcher can throw on a class that it accepts.
             return Outline.UNKNOWN;
         }
     }

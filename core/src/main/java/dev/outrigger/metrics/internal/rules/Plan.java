@@ -79,13 +79,17 @@ public final class Plan {
 
     private void update(List<Rule> candidates, Object value) {
         String text = String.valueOf(value.toString());
-        // A much shorter text has a good chance, as when a long message is cleared.
-        if (pause > 0 && lastValue != null && text.length() > lastValue.toString().length() / 2) {
+        Texts texts = new Texts(leaf, text);
+        // A much shorter text has a good chance, as when a long message is cleared. No sample may go uncounted.
+        if (pause > 0
+                && lastValue != null
+                && text.length() > lastValue.toString().length() / 2
+                && (last instanceof Outcome.Lost || !mayGiveSample(0, texts, value))) {
             pause--;
             return;
         }
         pause = 0;
-        Match.Result result = match(candidates, new Texts(leaf, text), value);
+        Match.Result result = match(candidates, texts, value);
         if (!result.outcome().equals(last)) {
             last = result.outcome();
         }
@@ -106,16 +110,20 @@ public final class Plan {
             } catch (Match.TooCostlyException e) {
                 pause = PAUSE;
                 return new Match.Result(
-                        value instanceof String && !setsValueFrom(rule)
-                                ? new Outcome.Dropped(rule, "the text is too costly to match, and could give no sample")
-                                : e.loss(rule));
+                        mayGiveSample(rule.index(), texts, value)
+                                ? e.loss(rule)
+                                : new Outcome.Dropped(rule, "the text is too costly to match, and could give no sample"));
             }
         }
         return Match.Result.NO_MATCH;
     }
 
-    /** Returns whether this rule or a later one can make a sample of a string. If none can, nothing is lost. */
-    private boolean setsValueFrom(Rule first) {
-        return rules.rules().stream().skip(first.index()).anyMatch(rule -> rule.value != null);
+    /** Returns false for a string that no rule with a value can match, from the rule with this index on. */
+    private boolean mayGiveSample(int first, Texts texts, Object value) {
+        return !(value instanceof String)
+                || rules.rules().stream()
+                        .skip(first)
+                        .anyMatch(rule ->
+                                rule.value != null && rule.outline.verdict(texts.whole(rule)) != Outline.Verdict.NEVER);
     }
 }

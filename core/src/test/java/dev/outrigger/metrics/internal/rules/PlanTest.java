@@ -4,6 +4,7 @@ import static dev.outrigger.metrics.internal.rules.Leaves.leaf;
 import static dev.outrigger.metrics.internal.rules.Leaves.rule;
 import static dev.outrigger.metrics.internal.rules.Leaves.sample;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import com.sun.management.ThreadMXBean;
 import dev.outrigger.metrics.JmxRule;
@@ -12,6 +13,7 @@ import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -229,6 +231,31 @@ class PlanTest {
     void aStringThatCouldGiveNoSampleIsNoLoss() {
         assertThat(sample(plan(rule(BACKTRACKING, "x")), LONG_TEXT)).isEqualTo("dropped");
         assertThat(sample(plan(rule("Count", "$1")), "text")).isEqualTo("dropped");
+    }
+
+    @Test
+    void aCostlyStringIsNoLossIfNoRuleWithAValueFitsIt() {
+        Plan plan = plan(rule(BACKTRACKING, "x"), rule("<>State: (.+)", "y").value("1"));
+
+        assertThat(sample(plan, LONG_TEXT)).isEqualTo("dropped");
+    }
+
+    @Test
+    void aCostlyStringThatWasNoLossDoesNotHideTheSampleOfTheNext() {
+        Plan plan = plan(rule("Count: b", "y").value("2"), rule(BACKTRACKING, "x"));
+
+        assertThat(sample(plan, LONG_TEXT)).isEqualTo("dropped");
+        assertThat(sample(plan, "b".repeat(200))).isEqualTo("y{} 2.0");
+    }
+
+    /** Java 17 compiles this class, and throws when it meets a letter. Another version may refuse it or match it. */
+    @Test
+    void aPatternOnWhichJavasMatcherFailsCostsOnlyItsSamples() {
+        String pattern = "[\\wa&&]x|Count";
+        assumeThatCode(() -> Pattern.compile(pattern)).doesNotThrowAnyException();
+
+        assertThat(sample(plan(rule(pattern, "x")), 1)).isIn("lost", "x{} 1.0");
+        assertThat(sample(plan(rule(pattern, "x").cache(true)), 1)).isIn("lost", "x{} 1.0");
     }
 
     @Test
