@@ -74,6 +74,9 @@ public final class JmxRule {
          * wins: {@code (\w+)<} captures one letter. Begin with {@code ^} or with literal text to avoid that. Those two
          * {@code .*} do not match a line break.
          *
+         * <p>A match that backtracks too much on a long text is given up, and no later rule is tried. If that may have
+         * cost a sample, it is logged and counted.
+         *
          * @throws IllegalArgumentException if the expression is malformed
          */
         public Builder pattern(String pattern) {
@@ -127,11 +130,17 @@ public final class JmxRule {
         }
 
         /**
-         * Sets the type to {@link MetricType#GAUGE} or {@link MetricType#COUNTER}. Every other type counts as
-         * {@link MetricType#UNKNOWN}, which is the default.
+         * Sets the type to {@link MetricType#GAUGE}, {@link MetricType#COUNTER} or {@link MetricType#UNKNOWN}, which is
+         * the default. If the samples of one name have different types, all are served as unknown.
+         *
+         * @throws IllegalArgumentException for any other type
          */
         public Builder type(MetricType type) {
-            this.type = requireNonNull(type, "type");
+            requireNonNull(type, "type");
+            if (type != MetricType.GAUGE && type != MetricType.COUNTER && type != MetricType.UNKNOWN) {
+                throw new IllegalArgumentException("type: " + type + " (expected: GAUGE, COUNTER or UNKNOWN)");
+            }
+            this.type = type;
             return this;
         }
 

@@ -31,7 +31,8 @@ import javax.management.ObjectName;
  *
  * <p>In the names of metrics and labels, each run of underscores and characters outside {@code [a-zA-Z0-9:]} becomes
  * one underscore, and a leading digit gets one. The endings {@code _total}, {@code _created}, {@code _info} and
- * {@code _bucket} are removed from the name of a metric of any type. A counter then gets {@code _total}.
+ * {@code _bucket} are removed from the name of a metric of any type. A counter then gets {@code _total}. If two
+ * samples of one name have equal labels, all samples of that name get the label {@code _objectname}.
  */
 public final class JmxRules {
 
@@ -137,8 +138,8 @@ public final class JmxRules {
         }
 
         /**
-         * Gives the names of jmx_exporter 0.20: no ending is removed or added, and the first of two equal series wins.
-         * The default is false.
+         * Gives the names of jmx_exporter 0.20: no ending is removed or added, and the first of two equal series wins
+         * instead of both getting {@code _objectname}. The default is false.
          */
         public Builder namesOf020(boolean namesOf020) {
             this.namesOf020 = namesOf020;
@@ -200,7 +201,7 @@ public final class JmxRules {
      * A constant that {@linkplain Builder#metricCustomizer a customizer} adds to an MBean.
      *
      * @param name what rules see as the attribute
-     * @param value a {@link Number}, a {@link Boolean} or a {@link String}. Any other class gives no sample
+     * @param value what rules see as its value, such as a {@link Number}, a {@link Boolean} or a {@link String}
      * @param description what the default help begins with
      */
     public record ExtraMetric(String name, Object value, String description) {

@@ -116,7 +116,7 @@ final class Match {
                 rule,
                 texts.leaf,
                 share(naming.family(name), pool),
-                naming.type(name, rule.type),
+                naming.type(name, rule.fields.type()),
                 labels.encode(pool),
                 rule.help == null ? null : share(expand(rule.help), pool),
                 colon < 0 ? null : value.substring(0, colon));

@@ -34,7 +34,6 @@ public final class Rule {
     final Fields fields;
     final Pattern pattern;
     final Outline outline;
-    final MetricType type;
     final @Nullable Template name;
     final @Nullable Template help;
     final @Nullable Template value;
@@ -50,7 +49,6 @@ public final class Rule {
         this.fields = fields;
         this.pattern = fields.pattern == null ? EVERYTHING : compile(fields.pattern);
         this.outline = OutlineParser.parse(fields.pattern == null ? "^(?s).*" : fields.pattern);
-        this.type = fields.type == MetricType.GAUGE || fields.type == MetricType.COUNTER ? fields.type : MetricType.UNKNOWN;
         Matcher groups = emptyMatch(pattern);
         this.name = fields.name == null ? null : Template.parse(fields.name, groups);
         this.help = fields.help == null ? null : Template.parse(fields.help, groups);

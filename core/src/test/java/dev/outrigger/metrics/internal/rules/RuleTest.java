@@ -89,7 +89,7 @@ class RuleTest {
     void onlyGaugeAndCounterAreTypes() {
         assertThat(series(rule("a<", "x").type(MetricType.GAUGE)).type()).isEqualTo(MetricType.GAUGE);
         assertThat(series(rule("a<", "x").type(MetricType.COUNTER)).type()).isEqualTo(MetricType.COUNTER);
-        assertThat(series(rule("a<", "x").type(MetricType.SUMMARY)).type()).isEqualTo(MetricType.UNKNOWN);
+        assertThatIllegalArgumentException().isThrownBy(() -> JmxRule.builder().type(MetricType.SUMMARY));
         assertThat(series(rule("a<", "x_total")).type()).isEqualTo(MetricType.UNKNOWN);
     }
 
