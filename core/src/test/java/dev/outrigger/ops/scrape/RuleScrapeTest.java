@@ -105,7 +105,7 @@ class RuleScrapeTest {
     @Test
     void anMBeanWhosePlanningTakesHalfAMinuteCostsOnlyItself() throws Exception {
         add("type=fine,n=1", () -> 7);
-        add("type=endless,n=1", () -> tableThatTakes(ofSeconds(600)));
+        add("type=endless,n=1", () -> tableThatTakes(Duration.ofMinutes(10)));
         assertThat(scrapes.scrape()).contains("\njmx_scrape_error 1\n").doesNotContain("m_fine");
         scrapes.pass(ofSeconds(30));
         assertThat(scrapes.scrape()).contains("\nm_fine_total{n=\"1\"} 7\n");

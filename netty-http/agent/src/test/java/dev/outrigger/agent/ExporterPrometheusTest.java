@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real Prometheus, set up for jmx_exporter, scrapes a JVM that has the agent with the exporter's argument. */
 @Tag("slow")
+@SuppressWarnings("InlineFormatString") // The two files would hide the steps of the test.
 final class ExporterPrometheusTest {
 
     private static final String FILE = """

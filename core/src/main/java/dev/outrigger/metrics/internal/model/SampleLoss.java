@@ -11,4 +11,11 @@ public final class SampleLoss extends RuntimeException {
     public SampleLoss(String message) {
         super(message, null, false, false);
     }
+
+    /** The name of this class would tell the reader of a log nothing. */
+    @Override
+    @SuppressWarnings("OverrideThrowableToString")
+    public String toString() {
+        return String.valueOf(getMessage());
+    }
 }
