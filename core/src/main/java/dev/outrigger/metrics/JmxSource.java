@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * an earlier number has the same name and labels, or if two MBean names become equal after the conversion. It also
  * happens beyond 32 levels, or beyond 100,000 rows, elements and items in one attribute. A getter that throws
  * {@link UnsupportedOperationException} has no number, and is no error. The same holds for {@link NullPointerException},
- * which a getter of a primitive type throws for a field that is not set.
+ * which a getter of a primitive type throws for a field that is not set, and for a declared attribute without a getter.
  *
  * <p>Each MBean is asked once for all its attributes. If an MBean throws, or does not answer within the timeout of the
  * scrape, only its own metrics are missing, and the error is counted. The MBean is not asked again until it has

@@ -19,6 +19,7 @@ import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import javax.management.ReflectionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,11 +168,13 @@ public final class JmxBean {
 
     /**
      * A getter of a primitive type cannot return null. The JDK's memory pools say that they have no thresholds with the first
-     * exception. Tomcat's socket options that nobody has set throw the second, when their field is unboxed.
+     * exception. Tomcat's socket options that nobody has set throw the second, when their field is unboxed. The third
+     * comes from an attribute that Tomcat still declares after it has removed the getter.
      */
     private static boolean meansNoValue(Exception failure) {
         return failure.getCause() instanceof UnsupportedOperationException
-                || failure.getCause() instanceof NullPointerException;
+                || failure.getCause() instanceof NullPointerException
+                || (failure instanceof ReflectionException && failure.getCause() instanceof NoSuchMethodException);
     }
 
     private void refresh(MBeanServer server) throws JMException {
