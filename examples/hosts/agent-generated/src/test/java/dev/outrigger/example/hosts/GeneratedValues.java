@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -149,16 +148,22 @@ final class GeneratedValues {
         for (int rows = content.between(0, 3); rows > 0; rows--) {
             CompositeData row = composite(type.getRowType());
             Object[] index = table.calculateIndex(row);
-            if (!table.containsKey(index) && Stream.of(index).noneMatch(GeneratedValues::hasNullItem)) {
+            if (!table.containsKey(index) && Stream.of(index).allMatch(GeneratedValues::isSafeIndex)) {
                 table.put(row);
             }
         }
         return table;
     }
 
-    /** For such an index, 0.20 loses the rest of the MBean, and the agent does not. */
-    private static boolean hasNullItem(Object index) {
-        return index instanceof CompositeData items && items.values().stream().anyMatch(Objects::isNull);
+    /**
+     * Returns whether the exporter copes with a part of an index, as the agent does with all. For an item that is null, 0.20
+     * loses the rest of the MBean. Open data inside it gives a key so long that some patterns take the exporter minutes.
+     */
+    private static boolean isSafeIndex(Object index) {
+        return index instanceof CompositeData items
+                ? items.values().stream()
+                        .noneMatch(item -> item == null || item instanceof CompositeData || item instanceof TabularData)
+                : !(index instanceof TabularData);
     }
 
     private Object simple(OpenType<?> type) {

@@ -50,6 +50,12 @@ public record Scrape(Map<Fact, String> facts) {
                 .toList();
     }
 
+    /** Returns whether a series has this name. */
+    boolean has(String name) {
+        return facts.keySet().stream()
+                .anyMatch(fact -> fact.kind() == Kind.SERIES && fact.name().equals(name));
+    }
+
     private static void add(Map<Fact, String> facts, Fact fact, String value) {
         if (!value.isEmpty()) {
             facts.merge(fact, value, (first, second) -> first + " and again " + second);

@@ -44,7 +44,13 @@ enum Tolerance {
 
     /** The counter {@code _total} would be of a family without a name, so the agent declares it as untyped. */
     COUNTER_OF_ONLY_ITS_ENDING((version, scrape, it) ->
-            version == Exporter.V0_20_0 && it.fact().equals(new Fact(Kind.TYPE, "_total", "")));
+            version == Exporter.V0_20_0 && it.fact().equals(new Fact(Kind.TYPE, "_total", ""))),
+
+    /** A counter {@code x_total} reserves the name {@code x_created}. If a rule gives that too, the counter is untyped. */
+    COUNTER_BESIDE_A_NAME_THAT_IT_RESERVES((version, scrape, it) -> version == Exporter.V0_20_0
+            && it.fact().kind() != Kind.SERIES
+            && scrape.has(it.fact().name().replaceFirst("_total$", "") + "_total")
+            && scrape.has(it.fact().name().replaceFirst("_total$", "") + "_created"));
 
     private final Condition covers;
 
@@ -78,8 +84,7 @@ enum Tolerance {
     private static boolean isCounterWithoutEnding(Scrape scrape, String name) {
         return Stream.of(name, name + "_total")
                         .anyMatch(family -> "counter".equals(scrape.facts().get(new Fact(Kind.TYPE, family, ""))))
-                && scrape.facts().keySet().stream()
-                        .anyMatch(fact -> fact.kind() == Kind.SERIES && fact.name().equals(name));
+                && scrape.has(name);
     }
 
     private static boolean differsInValue(Difference difference, String names) {
