@@ -184,7 +184,16 @@ public final class JmxRule {
                 throw new IllegalArgumentException("pattern: none (expected: a pattern, since the rule has a name)");
             }
             return new JmxRule(new Rule.Fields(
-                    pattern, name, new TreeMap<>(labels), help, value, valueFactor, type, attrNameSnakeCase, cache, origin));
+                    pattern,
+                    name,
+                    new TreeMap<>(labels),
+                    help,
+                    value,
+                    valueFactor,
+                    type,
+                    attrNameSnakeCase,
+                    cache,
+                    origin));
         }
     }
 }

@@ -70,7 +70,8 @@ class JmxCheckTest {
         HealthResult result = JmxCheck.of(guarded, "db:*").is("Value", 1).check();
 
         assertThat(result.message())
-                .hasValue("the MBean server refuses to read Value of db:type=State: java.lang.SecurityException: no user");
+                .hasValue(
+                        "the MBean server refuses to read Value of db:type=State: java.lang.SecurityException: no user");
         assertThat(result.action().orElseThrow()).startsWith("Let callers without a user read");
     }
 

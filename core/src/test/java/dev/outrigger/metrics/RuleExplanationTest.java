@@ -27,19 +27,38 @@ class RuleExplanationTest {
             throw new IllegalStateException();
         };
         beans.add(
-                "m:type=M", "BytesIn", 5, "Debt", -1, "Size", 2, "Name", "a", "Text", "a\nb\u001b", "List", List.of(),
-                "Secret", 1, "Broken", throwing);
+                "m:type=M",
+                "BytesIn",
+                5,
+                "Debt",
+                -1,
+                "Size",
+                2,
+                "Name",
+                "a",
+                "Text",
+                "a\nb\u001b",
+                "List",
+                List.of(),
+                "Secret",
+                1,
+                "Broken",
+                throwing);
         beans.add("m:type=Out", "V", 1);
         beans.add("other:type=O", "Elsewhere", 1);
         JmxSource source = beans.serve(rules(
-                        rule("type=(.)><>(bytes_in|debt)", "$2").attrNameSnakeCase(true).type(COUNTER).label("t", "$1"),
+                        rule("type=(.)><>(bytes_in|debt)", "$2")
+                                .attrNameSnakeCase(true)
+                                .type(COUNTER)
+                                .label("t", "$1"),
                         rule("<>Name", "name"),
                         rule("<>Elsewhere", "e"),
                         rule("<>Typo", "t"))
                 .excludeObjectNames("m:type=Out")
                 .excludeObjectNameAttributes("m:type=M", List.of("Secret")));
         beans.scrape();
-        assertThat(source.explain("m:*")).isEqualTo("""
+        assertThat(source.explain("m:*"))
+                .isEqualTo("""
                 MBeans that match m:*: 2
 
                 m:type=M
@@ -82,10 +101,12 @@ class RuleExplanationTest {
     @Test
     void aValueWithoutAMatchIsAlsoShownAsRulesWithSnakeCaseOrCacheSeeIt() throws Exception {
         beans.add("m:type=M", "OpenFiles", 5);
-        JmxSource source = beans.serve(
-                rules(rule("OpenFiles", "a").attrNameSnakeCase(true), rule(": (\\d+)", "b").cache(true)));
+        JmxSource source = beans.serve(rules(
+                rule("OpenFiles", "a").attrNameSnakeCase(true),
+                rule(": (\\d+)", "b").cache(true)));
         assertThat(source.explain("m:*"))
-                .contains("no rule matches; some see m<type=M><>open_files: 5; some see m<type=M><>OpenFiles: <cache>\n");
+                .contains(
+                        "no rule matches; some see m<type=M><>open_files: 5; some see m<type=M><>OpenFiles: <cache>\n");
     }
 
     @Test
@@ -129,7 +150,8 @@ class RuleExplanationTest {
 
     @Test
     void aMalformedPatternAndASourceWithoutRulesAreRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> beans.serve(rules()).explain("m"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> beans.serve(rules()).explain("m"));
         assertThatIllegalStateException().isThrownBy(() -> beans.all.explain("m:*"));
     }
 }

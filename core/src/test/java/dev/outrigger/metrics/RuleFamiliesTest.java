@@ -44,7 +44,9 @@ class RuleFamiliesTest {
     @Test
     void mixedTypesMakeAFamilyUntypedForAsLongAsBothExist() throws Exception {
         beans.add("m:type=A", "V", 1);
-        beans.serve(rules(rule("type=A", "x").type(COUNTER), rule("type=B", "x").type(GAUGE).label("b", "1")));
+        beans.serve(rules(
+                rule("type=A", "x").type(COUNTER),
+                rule("type=B", "x").type(GAUGE).label("b", "1")));
         assertThat(beans.samples()).containsExactly("x_total 1");
         beans.add("m:type=B", "V", 2);
         assertThat(beans.families()).endsWith("# TYPE x untyped\nx 1\nx{b=\"1\"} 2\n");
@@ -113,7 +115,8 @@ class RuleFamiliesTest {
         beans.add("m:type=B", "V", 3);
         Family after = (Family) source.collect().get(0);
         assertThat(after.metadata()).isSameAs(before.metadata());
-        assertThat(after.read(e -> {}).next().labels).isSameAs(before.read(e -> {}).next().labels);
+        assertThat(after.read(e -> {}).next().labels)
+                .isSameAs(before.read(e -> {}).next().labels);
         assertThat(after.read(e -> {}).next().value).isEqualTo(2);
         assertThat(before.read(e -> {}).next().value).isEqualTo(1);
     }
@@ -215,7 +218,8 @@ class RuleFamiliesTest {
     @Test
     void aSourceThatWrapsItPassesItsFamiliesOn() throws Exception {
         beans.add("m:type=M", "V", 1);
-        JmxSource source = beans.all.withRules(rules(rule("<>V", "v").type(COUNTER)).build());
+        JmxSource source =
+                beans.all.withRules(rules(rule("<>V", "v").type(COUNTER)).build());
         MetricsSource wrapper = () -> List.copyOf(source.collect());
         beans.serve(wrapper);
         assertThat(beans.scrape()).contains("\nv_total 1\n", "\njmx_scrape_error 0\n");

@@ -50,8 +50,21 @@ class RuleLeavesTest {
     @Test
     void numbersBooleansStringsDatesAndEnumsAreLeavesAlsoInAnOptional() throws Exception {
         beans.add(
-                "m:type=M", "Big", new BigDecimal("1.50"), "NaN", Double.NaN, "On", true, "Text", "a b",
-                "Date", Date.from(Instant.ofEpochMilli(1_234_567)), "State", State.PLAIN, "Maybe", Optional.of(Optional.of(4)));
+                "m:type=M",
+                "Big",
+                new BigDecimal("1.50"),
+                "NaN",
+                Double.NaN,
+                "On",
+                true,
+                "Text",
+                "a b",
+                "Date",
+                Date.from(Instant.ofEpochMilli(1_234_567)),
+                "State",
+                State.PLAIN,
+                "Maybe",
+                Optional.of(Optional.of(4)));
         assertThat(texts())
                 .containsExactly(
                         "m<type=M><>Big: 1.50",
@@ -66,8 +79,23 @@ class RuleLeavesTest {
     @Test
     void otherClassesGiveNothingAndNoError() throws Exception {
         beans.add(
-                "m:type=M", "A", null, "B", 'c', "C", new int[] {1}, "D", List.of(1), "E", Map.of("a", 1),
-                "F", Optional.empty(), "G", State.WITH_BODY, "H", new AtomicBoolean());
+                "m:type=M",
+                "A",
+                null,
+                "B",
+                'c',
+                "C",
+                new int[] {1},
+                "D",
+                List.of(1),
+                "E",
+                Map.of("a", 1),
+                "F",
+                Optional.empty(),
+                "G",
+                State.WITH_BODY,
+                "H",
+                new AtomicBoolean());
         assertThat(texts()).isEmpty();
         assertThat(beans.scrape()).contains(errors(0));
     }
@@ -95,9 +123,12 @@ class RuleLeavesTest {
     void theIndexOfARowIsAddedToTheKeysAndTheColumnValueKeepsTheNameOfTheAttribute() throws Exception {
         beans.add(
                 "m:type=M",
-                "Rows", table("type,k", composite("type", "a", "k", 3, "VALUE", 1, "other", 2)),
-                "Nested", table("key", composite("key", "o", "value", table("key", composite("key", "i", "value", 2)))),
-                "ByPair", table("key,j", composite("key", composite("b", 1, "a", "x"), "j", null, "value", 5)));
+                "Rows",
+                table("type,k", composite("type", "a", "k", 3, "VALUE", 1, "other", 2)),
+                "Nested",
+                table("key", composite("key", "o", "value", table("key", composite("key", "i", "value", 2)))),
+                "ByPair",
+                table("key,j", composite("key", composite("b", 1, "a", "x"), "j", null, "value", 5)));
         assertThat(texts())
                 .containsExactly(
                         "m<type=M, key=o, key_=i><>Nested: 2",
@@ -187,8 +218,17 @@ class RuleLeavesTest {
     void theFlightRecorderAndTheLongTextsOfTheRuntimeAreNotRead() throws Exception {
         beans.add("jdk.management.jfr:type=FlightRecorder", "A", counted(1));
         beans.add(
-                "java.lang:type=Runtime", "Uptime", 1, "SystemProperties", counted(1), "ClassPath", counted(1),
-                "BootClassPath", counted(1), "LibraryPath", counted(1));
+                "java.lang:type=Runtime",
+                "Uptime",
+                1,
+                "SystemProperties",
+                counted(1),
+                "ClassPath",
+                counted(1),
+                "BootClassPath",
+                counted(1),
+                "LibraryPath",
+                counted(1));
         assertThat(texts()).containsExactly("java.lang<type=Runtime><>Uptime: 1");
         assertThat(reads).hasValue(0);
     }

@@ -42,7 +42,8 @@ class RuleListingTest {
     @Test
     void aQueryThatHasFailedIsAnErrorAndIsMadeAgainInEachScrape() throws Exception {
         beans.add("a:type=A", "V", 1);
-        beans.serve(JmxSource.of(watched, "*:*").withRules(rules(rule("<>V:", "v")).build()));
+        beans.serve(
+                JmxSource.of(watched, "*:*").withRules(rules(rule("<>V:", "v")).build()));
         refusing = true;
         for (int i = 0; i < 2; i++) {
             assertThat(beans.scrape()).contains("\njmx_scrape_error 1\n");

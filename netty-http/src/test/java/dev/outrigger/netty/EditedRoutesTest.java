@@ -7,8 +7,8 @@ import dev.outrigger.http.Access;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
-import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.ops.OptionalRoute;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,7 +41,9 @@ final class EditedRoutesTest {
                 .start()) {
             assertThat(SidecarClient.get(sidecar, "/prometheus").body()).contains("# TYPE outrigger_");
             assertThat(SidecarClient.statusCode(sidecar, "/metrics")).isEqualTo(404);
-            assertThat(SidecarClient.get(sidecar, "/").body()).contains("/prometheus").doesNotContain("/metrics");
+            assertThat(SidecarClient.get(sidecar, "/").body())
+                    .contains("/prometheus")
+                    .doesNotContain("/metrics");
         }
     }
 
@@ -65,14 +67,21 @@ final class EditedRoutesTest {
                 .editRoutes(routes -> withCopyOfMetrics(routes, "/admin/maintenance"))
                 .start()) {
             assertThat(SidecarClient.get(sidecar, "/admin/maintenance").body()).contains("# TYPE outrigger_");
-            assertThat(SidecarClient.get(sidecar, "/outrigger/admin/maintenance").body()).contains("not_ready_reasons");
+            assertThat(SidecarClient.get(sidecar, "/outrigger/admin/maintenance")
+                            .body())
+                    .contains("not_ready_reasons");
         }
     }
 
     private static List<Route> wrapped(List<Route> routes) {
         return routes.stream()
                 .map(route -> new Route.Builder(
-                                route.method(), route.path(), route.access(), route.lane(), route.summary(), route.operation())
+                                route.method(),
+                                route.path(),
+                                route.access(),
+                                route.lane(),
+                                route.summary(),
+                                route.operation())
                         .handledBy(request -> route.handler().handle(request)))
                 .toList();
     }
@@ -81,7 +90,8 @@ final class EditedRoutesTest {
     void theRootStaysFirstInTheListSinceTheStatusPageTakesItForThePrefix() {
         Route own = Route.get("/own").handledBy(request -> Response.text(200, "own"));
         try (OpsSidecar sidecar = builder()
-                .editRoutes(routes -> Stream.concat(Stream.of(own), routes.stream()).toList())
+                .editRoutes(
+                        routes -> Stream.concat(Stream.of(own), routes.stream()).toList())
                 .start()) {
             assertThat(SidecarClient.get(sidecar, "/").body()).contains("\"routes\":[{\"path\":\"/\",");
         }

@@ -125,7 +125,8 @@ public final class MetricsCollector {
         }
 
         private FailedFamily clash(Family family) {
-            String name = family.metadata().base() + Metadata.suffixOf(family.type()).text();
+            String name =
+                    family.metadata().base() + Metadata.suffixOf(family.type()).text();
             String origin = family.content().origin();
             if (origin.isEmpty()) {
                 String message = "metric name: '" + name + "' (expected: not used before)";

@@ -56,7 +56,11 @@ class RuleScrapeTest {
     @BeforeEach
     void serve() {
         JmxRules rules = JmxRules.builder()
-                .rule(JmxRule.builder().pattern("type=state><>Value: (on|42)").name("m_state_$1").value("1").build())
+                .rule(JmxRule.builder()
+                        .pattern("type=state><>Value: (on|42)")
+                        .name("m_state_$1")
+                        .value("1")
+                        .build())
                 .rule(JmxRule.builder().pattern("type=(same)").name("m_$1").build())
                 .rule(JmxRule.builder()
                         .pattern("type=(\\w+), n=(\\d+)")
@@ -82,7 +86,9 @@ class RuleScrapeTest {
         addSlowAtFirst("new");
         assertThat(shortScrape()).contains("\njmx_scrape_error 1\n").doesNotContain("m_new");
         assertThat(reads).hasSizeBetween(1, MANY - 1);
-        assertThat(log.lines()).filteredOn(line -> line.startsWith("WARN jmx new MBeans")).hasSize(1);
+        assertThat(log.lines())
+                .filteredOn(line -> line.startsWith("WARN jmx new MBeans"))
+                .hasSize(1);
         assertThat(log.lines()).hasSizeLessThan(3);
 
         scrapes.pass(ofSeconds(1));
@@ -139,7 +145,9 @@ class RuleScrapeTest {
         add("type=same", () -> 7);
         assertThat(shortScrape()).contains("\nm_same 7\n");
         addSlowAtFirst("same");
-        assertThat(shortScrape()).contains("\nm_same 7\n", "\njmx_scrape_error 1\n").doesNotContain("_objectname");
+        assertThat(shortScrape())
+                .contains("\nm_same 7\n", "\njmx_scrape_error 1\n")
+                .doesNotContain("_objectname");
         scrapes.pass(ofSeconds(1));
         assertThat(shortScrape()).contains("\nm_same{_objectname=\"m<type=same><>Value\"} 7\n");
     }

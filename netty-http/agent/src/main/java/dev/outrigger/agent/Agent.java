@@ -83,7 +83,8 @@ final class Agent {
                 || (exporter.isPresent() && exporter.get().hasTls())) {
             startUnlessPortInUse(builder);
         }
-        daemon("outrigger-agent-start", () -> startWhenFree(builder, address, System::nanoTime)).start();
+        daemon("outrigger-agent-start", () -> startWhenFree(builder, address, System::nanoTime))
+                .start();
         // No close(): the hooks of the host run at the same time, and it must be seen as live until they end.
         Runtime.getRuntime().addShutdownHook(daemon("outrigger-agent-drain", () -> sidecar.thenAccept(Agent::drain)));
         if (settings.value(Setting.DRAIN_SECONDS).isPresent()) {

@@ -76,7 +76,8 @@ final class AgentSettings {
         }
         Map<String, String> preset =
                 settings.read("preset", Presets.EXPECTED, AgentSettings::preset).orElse(Map.of());
-        settings = settings.withFallback(Settings.of(PresetChecks.beside(settings, preset), NAMES)).withFallback(Settings.of(DEFAULTS));
+        settings = settings.withFallback(Settings.of(PresetChecks.beside(settings, preset), NAMES))
+                .withFallback(Settings.of(DEFAULTS));
         validate(settings);
         return settings;
     }
@@ -87,7 +88,9 @@ final class AgentSettings {
         kept.entrySet().removeIf(variable -> {
             try {
                 return !variable.getKey().startsWith("OUTRIGGER_")
-                        || Settings.fromEnvironment(Map.of(variable.getKey(), variable.getValue()), NAMES).names().stream()
+                        || Settings.fromEnvironment(Map.of(variable.getKey(), variable.getValue()), NAMES)
+                                .names()
+                                .stream()
                                 .anyMatch(OF_BACKUPS.asMatchPredicate());
             } catch (IllegalArgumentException e) {
                 Agent.LOG.warn("The agent ignores a variable. {}", e.getMessage());

@@ -47,7 +47,8 @@ final class Arguments {
             return;
         }
         if (options.matches("(?s)[^=,]*:.*|\\d+")) {
-            faults.add("option: '" + options + "' (expected: [host:]port:file, as in 9404:kafka.yml or [::1]:9404:kafka.yml,"
+            faults.add("option: '" + options
+                    + "' (expected: [host:]port:file, as in 9404:kafka.yml or [::1]:9404:kafka.yml,"
                     + " or name=value, as in port=9180,node-id=n1)");
         }
         parse(options);

@@ -61,7 +61,9 @@ final class ConfiguredChecks {
         String scope = AgentSettings.choice(settings, prefix + "scope", "local", "cluster", "external");
         CheckOptions options = OPTIONS.scope(CheckScope.valueOf(scope.toUpperCase(Locale.ROOT)));
         JmxCheck exists = settings.read(
-                        prefix + "mbeans", AgentSettings.PATTERNS, text -> JmxCheck.of(PlatformServer.strictView(), AgentSettings.patterns(text)))
+                        prefix + "mbeans",
+                        AgentSettings.PATTERNS,
+                        text -> JmxCheck.of(PlatformServer.strictView(), AgentSettings.patterns(text)))
                 .orElseThrow();
         JmxCheck check = withComparison(exists, settings, prefix);
         Optional<String> action = settings.read(prefix + "action", "what an operator should do", text -> text);

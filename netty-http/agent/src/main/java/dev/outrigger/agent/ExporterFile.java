@@ -20,8 +20,8 @@ import java.util.function.Function;
  */
 record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean excludeJvmMetrics) {
 
-    private static final List<String> JDK_MBEANS = List.of(
-            "java.lang:*", "java.nio:*", "java.util.logging:*", "com.sun.management:*", "jdk.management*:*");
+    private static final List<String> JDK_MBEANS =
+            List.of("java.lang:*", "java.nio:*", "java.util.logging:*", "com.sun.management:*", "jdk.management*:*");
 
     /**
      * Reads the top of a file.
@@ -49,7 +49,8 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
         if (!root.hasValue("rules")) {
             rules.rule(JmxRule.builder().origin("the default rule").build());
         }
-        Duration startDelay = Duration.ofSeconds(root.integer("startDelaySeconds").orElse(0));
+        Duration startDelay =
+                Duration.ofSeconds(root.integer("startDelaySeconds").orElse(0));
         return new ExporterFile(rules.build(), listed.size(), startDelay, excludeJvmMetrics);
     }
 
@@ -70,8 +71,10 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
     private static void warnOfKeysWithoutEffect(YamlMapping root) {
         for (String key : List.of("ssl", "username", "password")) {
             if (root.hasValue(key) && !root.source(key).matches("(?i)false|no|off|''|\"\"")) {
-                root.warn(key, "The key '" + key + "' is for remote JMX, and has no effect in an agent."
-                        + " To protect the metrics, use 'httpServer'.");
+                root.warn(
+                        key,
+                        "The key '" + key + "' is for remote JMX, and has no effect in an agent."
+                                + " To protect the metrics, use 'httpServer'.");
             }
         }
         if (root.has("scrapeTimeoutSeconds")) {
@@ -172,7 +175,9 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
         if (type.equals("GAUGE") || type.equals("COUNTER")) {
             rule.type(MetricType.valueOf(type));
         } else if (!type.equals("UNTYPED") && !type.equals("UNKNOWN")) {
-            fields.warn("type", "The type '" + type + "' counts as UNTYPED. The others are GAUGE and COUNTER, in capitals.");
+            fields.warn(
+                    "type",
+                    "The type '" + type + "' counts as UNTYPED. The others are GAUGE and COUNTER, in capitals.");
         }
         JmxRule built = fields.at(rule::build);
         built.warnings().forEach(fault -> fields.warn("The rule loses its samples. " + fault));

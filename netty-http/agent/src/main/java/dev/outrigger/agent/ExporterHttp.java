@@ -38,9 +38,11 @@ final class ExporterHttp {
                 || (root.hasScalar("httpServer") && !written.contains("ssl") && !written.contains("authentication"));
         Optional<YamlMapping> server =
                 harmless ? root.orWarn("httpServer", root::mapping, "a mapping") : root.mapping("httpServer");
-        // The sidecar has its own threads. Any other key there gets a warning, since it may be a protection that is indented too far.
+        // The sidecar has its own threads. Any other key there gets a warning, since it may be a protection that is
+        // indented too far.
         server.flatMap(keys -> keys.orWarn("threads", keys::mapping, "a mapping"))
-                .ifPresent(threads -> List.of("minimum", "maximum", "keepAliveTime").forEach(threads::has));
+                .ifPresent(threads ->
+                        List.of("minimum", "maximum", "keepAliveTime").forEach(threads::has));
         Variables variables = new Variables(environment);
         return new ExporterHttp(
                 server.filter(keys -> isOn(keys, "ssl")).map(keys -> ExporterTls.read(keys, variables)),
@@ -102,7 +104,9 @@ final class ExporterHttp {
         if (restricted) {
             if (isTrue(settings, "maintenance")) {
                 AgentSettings.refuse(
-                        settings, "maintenance", "token-file too, since this port serves only metrics and probes without it");
+                        settings,
+                        "maintenance",
+                        "token-file too, since this port serves only metrics and probes without it");
             }
             // Callers who are not identified see no messages.
             sidecar.auth(request -> Optional.empty()).withoutStatusPage().editRoutes(ExporterRoutes::probesAndMetrics);

@@ -67,7 +67,8 @@ record ExporterPassword(String username, Predicate<String> isRight) {
     }
 
     private static String required(YamlMapping basic, String key, Optional<String> text) {
-        return text.filter(value -> !value.isBlank()).orElseThrow(() -> basic.expected(key, "a text that is not blank"));
+        return text.filter(value -> !value.isBlank())
+                .orElseThrow(() -> basic.expected(key, "a text that is not blank"));
     }
 
     private static Predicate<String> plain(String expected) {
@@ -96,7 +97,8 @@ record ExporterPassword(String username, Predicate<String> isRight) {
         }
         return hash(basic, digits(basic, variables))
                 .<Predicate<String>>map(hash -> password -> MessageDigest.isEqual(
-                        hash, derive(algorithm, new PBEKeySpec(password.toCharArray(), salt, iterations, 8 * hash.length))))
+                        hash,
+                        derive(algorithm, new PBEKeySpec(password.toCharArray(), salt, iterations, 8 * hash.length))))
                 .orElse(password -> false);
     }
 

@@ -56,7 +56,8 @@ record ExporterRoutes(Set<String> metricsPaths, Optional<PasswordGuard> guard) i
             path = "/outrigger" + (path.equals("/") ? "" : path);
         }
         if (!path.equals(usual) && !usual.equals("/")) {
-            Agent.LOG.warn("The exporter's file has the metrics at {}, so the agent serves its own route at {}", usual, path);
+            Agent.LOG.warn(
+                    "The exporter's file has the metrics at {}, so the agent serves its own route at {}", usual, path);
         }
         return at(path, route);
     }
@@ -68,7 +69,8 @@ record ExporterRoutes(Set<String> metricsPaths, Optional<PasswordGuard> guard) i
                 .access(Access.PROBE)
                 .lane(Lane.LOOP)
                 .summary("Answers as long as the process runs, as jmx_exporter does")
-                .describedBy(Operation.of("health").responses(200, "The process runs.", Response.TEXT, JsonSchema.string()))
+                .describedBy(
+                        Operation.of("health").responses(200, "The process runs.", Response.TEXT, JsonSchema.string()))
                 .handledBy(request -> healthy);
     }
 

@@ -38,10 +38,18 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
             restrictions.add(tls -> tls.trustClients(trusted.file, trusted.password.toCharArray())
                     .requireClientCertificate());
         } else if (ssl.has("trustStore")) {
-            ssl.warn("trustStore", "Clients need no certificate, because the trustStore counts only with 'mutualTLS: true'.");
+            ssl.warn(
+                    "trustStore",
+                    "Clients need no certificate, because the trustStore counts only with 'mutualTLS: true'.");
         }
-        selection(ssl, "protocols", identity, Tls::protocols, "TLSv1.2 or TLSv1.3").ifPresent(restrictions::add);
-        selection(ssl, "ciphers", identity, Tls::cipherSuites, "a cipher suite of this JVM, such as TLS_AES_256_GCM_SHA384")
+        selection(ssl, "protocols", identity, Tls::protocols, "TLSv1.2 or TLSv1.3")
+                .ifPresent(restrictions::add);
+        selection(
+                        ssl,
+                        "ciphers",
+                        identity,
+                        Tls::cipherSuites,
+                        "a cipher suite of this JVM, such as TLS_AES_256_GCM_SHA384")
                 .ifPresent(restrictions::add);
         return new ExporterTls(identity, List.copyOf(restrictions));
     }
@@ -49,7 +57,8 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
     /** Returns the settings of TLS. {@code certificate-file} replaces only the certificate. */
     Tls with(Settings settings) {
         Tls tls = settings.value(Setting.CERTIFICATE_FILE)
-                .map(file -> Tls.pem(Path.of(file), Path.of(settings.value(Setting.KEY_FILE).orElseThrow())))
+                .map(file -> Tls.pem(
+                        Path.of(file), Path.of(settings.value(Setting.KEY_FILE).orElseThrow())))
                 .orElse(identity);
         for (UnaryOperator<Tls> restriction : restrictions) {
             tls = restriction.apply(tls);
@@ -111,7 +120,10 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
             if (supported.isEmpty()) {
                 throw ssl.expected(key, expected);
             }
-            ssl.warn(key, "The agent does not support " + String.join(", ", others) + ", and accepts only the other " + key + ".");
+            ssl.warn(
+                    key,
+                    "The agent does not support " + String.join(", ", others) + ", and accepts only the other " + key
+                            + ".");
         }
         return supported.isEmpty()
                 ? Optional.empty()
@@ -152,11 +164,13 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
                 if (!Set.of("JKS", "PKCS12").contains(type.toUpperCase(Locale.ROOT))) {
                     throw keys.fault(
                             "type",
-                            "Cannot open the " + name + " " + file + ": " + e + ". The agent does not read the type " + type
+                            "Cannot open the " + name + " " + file + ": " + e + ". The agent does not read the type "
+                                    + type
                                     + ". Convert such a store with 'keytool -importkeystore -deststoretype PKCS12'.");
                 }
                 throw keys.fault(
-                        "filename", "Cannot open the " + name + " " + file + ": " + e + ". Check its filename and password.");
+                        "filename",
+                        "Cannot open the " + name + " " + file + ": " + e + ". Check its filename and password.");
             }
         }
 
@@ -187,7 +201,8 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
             if (aliases(KeyStore.TrustedCertificateEntry.class).isEmpty()
                     && aliases(KeyStore.PrivateKeyEntry.class).isEmpty()) {
                 throw keys.fault(
-                        "filename", "Found no certificate in " + file + ". Add the authority of the clients, or set the password.");
+                        "filename",
+                        "Found no certificate in " + file + ". Add the authority of the clients, or set the password.");
             }
         }
     }

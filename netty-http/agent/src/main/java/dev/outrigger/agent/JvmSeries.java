@@ -82,7 +82,8 @@ final class JvmSeries {
         String help = snapshot.getMetadata().getHelp();
         Matcher memory = MEMORY.matcher(snapshot.getMetadata().getName());
         if (snapshot instanceof GaugeSnapshot gauge && memory.matches()) {
-            return new GaugeSnapshot(new MetricMetadata(memory.replaceFirst("$1_bytes_$2"), help), gauge.getDataPoints());
+            return new GaugeSnapshot(
+                    new MetricMetadata(memory.replaceFirst("$1_bytes_$2"), help), gauge.getDataPoints());
         }
         return snapshot instanceof InfoSnapshot runtime
                 ? new InfoSnapshot(new MetricMetadata("jvm", help), runtime.getDataPoints())

@@ -83,7 +83,8 @@ public final class Launcher {
     private static void check(String[] arguments) {
         try {
             if (arguments.length != 2) {
-                throw new IllegalArgumentException("check: " + (arguments.length - 1) + " files (expected: check FILE)");
+                throw new IllegalArgumentException(
+                        "check: " + (arguments.length - 1) + " files (expected: check FILE)");
             }
             requireNewJava();
             ConfiguredExporter.check(arguments[1], System.getenv(), System.out::println);

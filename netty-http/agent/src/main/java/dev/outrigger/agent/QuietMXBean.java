@@ -50,7 +50,8 @@ final class QuietMXBean extends StandardMBean {
                 null,
                 new ImmutableDescriptor(
                         JMX.IMMUTABLE_INFO_FIELD + "=true",
-                        JMX.INTERFACE_CLASS_NAME_FIELD + "=" + getMBeanInterface().getName()));
+                        JMX.INTERFACE_CLASS_NAME_FIELD + "="
+                                + getMBeanInterface().getName()));
     }
 
     /** Follows the table of type mappings in the Javadoc of {@link javax.management.MXBean}. */

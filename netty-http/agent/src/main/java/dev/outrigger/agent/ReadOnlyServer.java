@@ -30,7 +30,8 @@ abstract class ReadOnlyServer implements MBeanServer {
     }
 
     @Override
-    public final ObjectInstance createMBean(String className, ObjectName name, ObjectName loader, Object[] arguments, String[] types) {
+    public final ObjectInstance createMBean(
+            String className, ObjectName name, ObjectName loader, Object[] arguments, String[] types) {
         throw unsupported();
     }
 
@@ -60,12 +61,14 @@ abstract class ReadOnlyServer implements MBeanServer {
     }
 
     @Override
-    public final void addNotificationListener(ObjectName name, NotificationListener listener, NotificationFilter filter, Object handback) {
+    public final void addNotificationListener(
+            ObjectName name, NotificationListener listener, NotificationFilter filter, Object handback) {
         throw unsupported();
     }
 
     @Override
-    public final void addNotificationListener(ObjectName name, ObjectName listener, NotificationFilter filter, Object handback) {
+    public final void addNotificationListener(
+            ObjectName name, ObjectName listener, NotificationFilter filter, Object handback) {
         throw unsupported();
     }
 
@@ -75,7 +78,8 @@ abstract class ReadOnlyServer implements MBeanServer {
     }
 
     @Override
-    public final void removeNotificationListener(ObjectName name, ObjectName listener, NotificationFilter filter, Object handback) {
+    public final void removeNotificationListener(
+            ObjectName name, ObjectName listener, NotificationFilter filter, Object handback) {
         throw unsupported();
     }
 
@@ -85,7 +89,8 @@ abstract class ReadOnlyServer implements MBeanServer {
     }
 
     @Override
-    public final void removeNotificationListener(ObjectName name, NotificationListener listener, NotificationFilter filter, Object handback) {
+    public final void removeNotificationListener(
+            ObjectName name, NotificationListener listener, NotificationFilter filter, Object handback) {
         throw unsupported();
     }
 

@@ -142,7 +142,9 @@ final class ReloadedRules implements Supplier<JmxRules> {
             root.warn("httpServer", "The change of 'httpServer' has no effect until you restart the process.");
         }
         if (file.excludeJvmMetrics() != excludeJvmMetrics) {
-            root.warn("excludeJvmMetrics", "The series jvm_* and process_* follow 'excludeJvmMetrics' only after a restart.");
+            root.warn(
+                    "excludeJvmMetrics",
+                    "The series jvm_* and process_* follow 'excludeJvmMetrics' only after a restart.");
         }
         document.warnings().forEach(log);
         Agent.LOG.info("Reloaded {}", path);

@@ -41,13 +41,17 @@ final class RulesRoute implements Handler {
     @Override
     public Response handle(Request request) throws InterruptedException {
         if (request.principal().isEmpty() && !isOwnName(request.header("Host").orElse("localhost"))) {
-            throw Problem.of(403, "The rules are not shown under this host name. Use localhost, or add the name to host-names")
+            throw Problem.of(
+                            403,
+                            "The rules are not shown under this host name. Use localhost, or add the name to host-names")
                     .asException();
         }
         try {
-            return Response.text(200, rules.explain(request.query().first(PARAMETER).orElse("")));
+            return Response.text(
+                    200, rules.explain(request.query().first(PARAMETER).orElse("")));
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest("Query parameter mbeans: expected a pattern of MBeans, as in /rules?mbeans=java.lang:*")
+            throw Problem.badRequest(
+                            "Query parameter mbeans: expected a pattern of MBeans, as in /rules?mbeans=java.lang:*")
                     .asException();
         }
     }

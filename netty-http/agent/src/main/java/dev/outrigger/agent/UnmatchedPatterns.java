@@ -64,10 +64,7 @@ final class UnmatchedPatterns implements MetricsSource {
                 Agent.LOG.info("metrics: an MBean now matches {}", pattern);
             }
         } else if (!warned && result.action().isEmpty()) { // With an action it is a refusal, which the metrics log.
-            Agent.LOG.warn(
-                    "metrics: no MBean matches {} yet. If one should exist by now, {}",
-                    pattern,
-                    remedy());
+            Agent.LOG.warn("metrics: no MBean matches {} yet. If one should exist by now, {}", pattern, remedy());
         }
     }
 }

@@ -42,6 +42,9 @@ final class Variables {
     }
 
     private static Optional<String> variable(YamlMapping mapping, String key) {
-        return mapping.text(key).map(REFERENCE::matcher).filter(Matcher::matches).map(reference -> reference.group(1));
+        return mapping.text(key)
+                .map(REFERENCE::matcher)
+                .filter(Matcher::matches)
+                .map(reference -> reference.group(1));
     }
 }

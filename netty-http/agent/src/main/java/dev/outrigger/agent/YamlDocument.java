@@ -79,7 +79,9 @@ final class YamlDocument {
         } else if (node instanceof MappingNode mapping) {
             root = mapping("", line(node), YamlNodes.entries(mapping, this));
         } else {
-            throw fault(line(node), "The file must consist of keys with values. Write lines such as 'rules:', with a space after each colon.");
+            throw fault(
+                    line(node),
+                    "The file must consist of keys with values. Write lines such as 'rules:', with a space after each colon.");
         }
     }
 
@@ -116,8 +118,7 @@ final class YamlDocument {
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         StreamReader reader = new StreamReader(text);
         try {
-            return new Composer(new ParserImpl(reader, options), new Resolver(), options)
-                    .getSingleNode();
+            return new Composer(new ParserImpl(reader, options), new Resolver(), options).getSingleNode();
         } catch (MarkedYAMLException e) {
             Mark mark = e.getProblemMark();
             throw fault(mark.getLine() + 1, "Invalid YAML in column " + (mark.getColumn() + 1) + ": " + cause(e));
@@ -125,17 +126,21 @@ final class YamlDocument {
             String before = text.substring(0, Math.max(0, text.indexOf(e.getCodePoint())));
             throw fault(
                     before.split("\n", -1).length,
-                    String.format(Locale.ROOT, "YAML does not allow the character U+%04X. Remove it.", e.getCodePoint()));
+                    String.format(
+                            Locale.ROOT, "YAML does not allow the character U+%04X. Remove it.", e.getCodePoint()));
         } catch (YAMLException e) {
             throw fault(reader.getLine() + 1, "Cannot read the YAML: " + e.getMessage());
         } catch (RuntimeException e) { // As for an escape whose number is too large. The message would quote the text.
-            throw fault(reader.getLine() + 1, "Cannot read the YAML in column " + (reader.getColumn() + 1) + ". Put the text in single quotes.");
+            throw fault(
+                    reader.getLine() + 1,
+                    "Cannot read the YAML in column " + (reader.getColumn() + 1) + ". Put the text in single quotes.");
         }
     }
 
     /** Leaves out the line, which the message of the exception quotes, and the name of an alias or a tag. Each may be a password. */
     private static String cause(MarkedYAMLException e) {
-        String problem = String.valueOf(e.getProblem()).replaceFirst("(?s)(undefined alias|tag handle|tag is not allowed):? .*", "$1");
+        String problem = String.valueOf(e.getProblem())
+                .replaceFirst("(?s)(undefined alias|tag handle|tag is not allowed):? .*", "$1");
         String cause = (e.getContext() == null ? "" : e.getContext() + ", ") + problem + ".";
         return problem.contains("escape") ? cause + " To keep a backslash, put the text in single quotes." : cause;
     }

@@ -210,7 +210,10 @@ final class YamlMapping {
     }
 
     private List<Node> items(String key) {
-        return value(key).map(node -> node instanceof SequenceNode list ? list.getValue() : List.of(node)).orElse(List.of()).stream()
+        return value(key)
+                .map(node -> node instanceof SequenceNode list ? list.getValue() : List.of(node))
+                .orElse(List.of())
+                .stream()
                 .filter(item -> !YamlNodes.isNull(item))
                 .toList();
     }

@@ -40,10 +40,13 @@ final class YamlNodes {
             String name = key instanceof ScalarNode scalar ? scalar.getValue() : "?";
             if (!tuple.getValueNode().getTag().startsWith(Tag.PREFIX)) {
                 // Otherwise the text behind a tag such as !vault would count as the value.
-                throw document.fault(YamlDocument.line(key), "The value of '" + name + "' begins with '!'. Put it in quotes.");
+                throw document.fault(
+                        YamlDocument.line(key), "The value of '" + name + "' begins with '!'. Put it in quotes.");
             }
             if (!key.getTag().equals(Tag.MERGE) && own.put(name, new Entry(key, tuple.getValueNode())) != null) {
-                document.warn(YamlDocument.line(key), "The key '" + name + "' appears again, so its earlier value is ignored.");
+                document.warn(
+                        YamlDocument.line(key),
+                        "The key '" + name + "' appears again, so its earlier value is ignored.");
             }
         }
         own.forEach(all::putIfAbsent);
@@ -52,7 +55,8 @@ final class YamlNodes {
                 Node value = tuple.getValueNode();
                 for (Node merged : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
                     if (!(merged instanceof MappingNode other)) {
-                        throw document.fault(YamlDocument.line(tuple.getKeyNode()), "<< (expected: an alias of a mapping)");
+                        throw document.fault(
+                                YamlDocument.line(tuple.getKeyNode()), "<< (expected: an alias of a mapping)");
                     }
                     addEntries(other, document, all, seen);
                 }

@@ -276,7 +276,14 @@ class AgentJarIT {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Launcher.class, Arguments.class, MainClassFilter.class, Presets.class, ExporterFileException.class})
+    @ValueSource(
+            classes = {
+                Launcher.class,
+                Arguments.class,
+                MainClassFilter.class,
+                Presets.class,
+                ExporterFileException.class
+            })
     void whatRunsFirstIsCompiledForJava8(Class<?> type) throws IOException {
         try (JarFile jar = new JarFile(JAR)) {
             byte[] header = jar.getInputStream(jar.getEntry(type.getName().replace('.', '/') + ".class"))

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The two ways to name a file of jmx_exporter, and what the agent then serves. */
 class ExporterArgumentTest {
 
-    private static final String RULES = "rules: [{pattern: 'type=Runtime><>Uptime', name: uptime_total, type: GAUGE}]\n";
+    private static final String RULES =
+            "rules: [{pattern: 'type=Runtime><>Uptime', name: uptime_total, type: GAUGE}]\n";
 
     @TempDir
     Path directory;
@@ -125,8 +126,8 @@ class ExporterArgumentTest {
         try (OpsSidecar sidecar =
                 start("port=0,preset=kafka,extra-mbeans=java.nio:*,exporter-config=" + file(RULES), Map.of())) {
             assertThat(metrics(sidecar)).contains("\nuptime ").doesNotContain("java_lang_", "java_nio_");
-            await().untilAsserted(
-                    () -> assertThat(sidecar.notReadyReasons()).anyMatch(reason -> reason.startsWith("check:")));
+            await().untilAsserted(() ->
+                    assertThat(sidecar.notReadyReasons()).anyMatch(reason -> reason.startsWith("check:")));
         }
     }
 
@@ -165,7 +166,8 @@ class ExporterArgumentTest {
             Queue<Integer> seconds = new ArrayDeque<>(List.of(0, 59, 60));
 
             new Agent(settings, true)
-                    .startWhenFree(builder, ConfiguredSidecar.address(settings), () -> seconds.remove() * 1_000_000_000L);
+                    .startWhenFree(
+                            builder, ConfiguredSidecar.address(settings), () -> seconds.remove() * 1_000_000_000L);
 
             assertThat(seconds).isEmpty();
         }

@@ -20,12 +20,18 @@ final class ExporterHttpTest {
     private static final String EVERYWHERE = "address=0.0.0.0";
     private static final String EXPLAIN = "explain-rules=true";
     private static final String RULES = "/rules?mbeans=java.lang:type=Threading";
-    private static final String PASSWORD = "httpServer: {authentication: {basic: {username: prom, password: 'sé:cret'}}}";
+    private static final String PASSWORD =
+            "httpServer: {authentication: {basic: {username: prom, password: 'sé:cret'}}}";
     private static final String RIGHT = basic("prom:sé:cret");
     private static final String TOKEN = "Authorization: Bearer read-me";
 
     private static final List<String> OTHER_ROUTES = List.of(
-            "/api/v1/status", "/admin/clients", "/openapi.yaml", "/router/registry", "/health/cluster", "/page/main.js");
+            "/api/v1/status",
+            "/admin/clients",
+            "/openapi.yaml",
+            "/router/registry",
+            "/health/cluster",
+            "/page/main.js");
 
     @TempDir
     private Path directory;
@@ -39,7 +45,8 @@ final class ExporterHttpTest {
         for (String path : OTHER_ROUTES) {
             assertThat(server.get(path, headers).status()).as(path).isEqualTo(404);
         }
-        for (String path : List.of("/", "/?verbose", "/health", "/livez", "/ready", "/readyz?verbose", "/readyz/disk")) {
+        for (String path :
+                List.of("/", "/?verbose", "/health", "/livez", "/ready", "/readyz?verbose", "/readyz/disk")) {
             ExporterServer.Reply reply = server.get(path, headers);
             assertThat(reply.status()).as(path).isIn(200, 503);
             assertThat(reply.text()).as(path).doesNotContain(MESSAGE);
@@ -81,18 +88,25 @@ final class ExporterHttpTest {
     void whatScrapersAndKubeletsSendToTheExporterIsAnswered() throws IOException {
         try (ExporterServer server = ExporterServer.start("", EVERYWHERE)) {
             for (String target : List.of("/metrics/", "/metrics?", "/metrics?module=a", "http://kafka:9404/metrics")) {
-                assertThat(server.get(target, "Host: kafka_0.example:9404").text()).as(target).contains(SERIES);
+                assertThat(server.get(target, "Host: kafka_0.example:9404").text())
+                        .as(target)
+                        .contains(SERIES);
             }
             for (String query : List.of("name[]=queue_length", "name%5B%5D=queue_length&name%5B%5D=other")) {
-                assertThat(server.get("/metrics?" + query).text()).contains(SERIES).doesNotContain("outrigger_");
+                assertThat(server.get("/metrics?" + query).text())
+                        .contains(SERIES)
+                        .doesNotContain("outrigger_");
             }
             for (String accept : List.of("*/*", "text/html", "application/json", "application/vnd.google.protobuf")) {
                 assertThat(server.get("/metrics", "Accept: " + accept).text()).contains("version=0.0.4", SERIES);
             }
-            assertThat(server.get("/metrics", "Accept: application/openmetrics-text;version=1.0.0,*/*;q=0.1").text())
+            assertThat(server.get("/metrics", "Accept: application/openmetrics-text;version=1.0.0,*/*;q=0.1")
+                            .text())
                     .endsWith("# EOF\n");
             for (String path : List.of("/", "/metrics", "/-/healthy", "/-/healthy/")) {
-                assertThat(server.get(path, "User-Agent: kube-probe/1.33", "Accept: */*").status()).isEqualTo(200);
+                assertThat(server.get(path, "User-Agent: kube-probe/1.33", "Accept: */*")
+                                .status())
+                        .isEqualTo(200);
                 assertThat(server.send("HEAD", path).status()).isEqualTo(200);
             }
             assertThat(server.get("/-/healthy").text()).endsWith("\r\n\r\nExporter is healthy.\n");
@@ -118,7 +132,8 @@ final class ExporterHttpTest {
     @Test
     void theMetricsAreAtThePathOfTheFileEvenIfARouteHasIt() throws IOException {
         for (String path : List.of("/jmx/all/", "/health", "/livez/a", "/-/healthy")) {
-            try (ExporterServer server = ExporterServer.start("httpServer: {metrics: {path: " + path + "}}", EVERYWHERE)) {
+            try (ExporterServer server =
+                    ExporterServer.start("httpServer: {metrics: {path: " + path + "}}", EVERYWHERE)) {
                 assertThat(server.get(path).text()).contains(SERIES);
                 assertThat(server.get("/metrics").text()).contains(SERIES);
                 assertThat(server.get("/outrigger/health").status()).isEqualTo(path.equals("/health") ? 200 : 404);
@@ -137,10 +152,13 @@ final class ExporterHttpTest {
     @Test
     void keysThatProtectNothingAreNoFault() {
         assertThat(ExporterServer.warnings("httpServer:")).isEmpty();
-        assertThat(ExporterServer.warnings("httpServer: {ssl: false, threads: {minimum: 1}}")).isEmpty();
+        assertThat(ExporterServer.warnings("httpServer: {ssl: false, threads: {minimum: 1}}"))
+                .isEmpty();
         assertThat(ExporterServer.warnings("httpServer: {metrics: 5, port: 1}")).hasSize(2);
         for (String value : List.of("true", "[]", "none", "{metrics: {path: [a]}}", "{maximumRequestSeconds: 60}")) {
-            assertThat(ExporterServer.warnings("httpServer: " + value)).as(value).hasSize(1);
+            assertThat(ExporterServer.warnings("httpServer: " + value))
+                    .as(value)
+                    .hasSize(1);
         }
     }
 
@@ -167,11 +185,17 @@ final class ExporterHttpTest {
                 assertThat(server.send("HEAD", path, RIGHT).status()).isEqualTo(200);
             }
             for (String wrong : List.of(
-                    basic("prom:sé"), basic("Prom:sé:cret"), basic("prom:"), basic("prom"), "Authorization: Basic %", TOKEN)) {
+                    basic("prom:sé"),
+                    basic("Prom:sé:cret"),
+                    basic("prom:"),
+                    basic("prom"),
+                    "Authorization: Basic %",
+                    TOKEN)) {
                 assertThat(server.get("/metrics", wrong).status()).as(wrong).isEqualTo(401);
             }
             assertThat(server.get("/metrics", RIGHT, RIGHT).status()).isEqualTo(401);
-            assertThat(server.get("/metrics", RIGHT.replace("Basic", "basic ")).status()).isEqualTo(200);
+            assertThat(server.get("/metrics", RIGHT.replace("Basic", "basic ")).status())
+                    .isEqualTo(200);
         }
     }
 
@@ -206,7 +230,8 @@ final class ExporterHttpTest {
         try (ExporterServer off = ExporterServer.start("");
                 ExporterServer on = ExporterServer.start("", EXPLAIN)) {
             assertThat(off.get(RULES).status()).isEqualTo(404);
-            assertThat(on.get(RULES).text()).contains(" 200 ", "text/plain", "java.lang<type=Threading><>ThreadCount: ");
+            assertThat(on.get(RULES).text())
+                    .contains(" 200 ", "text/plain", "java.lang<type=Threading><>ThreadCount: ");
             assertThat(on.get("/rules").text()).contains(" 400 ", "/rules?mbeans=java.lang:*");
             assertThat(on.get("/rules?mbeans=nonsense").status()).isEqualTo(400);
         }

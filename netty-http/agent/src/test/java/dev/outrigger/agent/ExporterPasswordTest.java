@@ -22,7 +22,8 @@ final class ExporterPasswordTest {
 
     static ExporterPassword read(String keys) {
         return ExporterPassword.read(
-                ExporterServer.document(file(keys)).root().mapping("httpServer").orElseThrow(), new Variables(Map.of()));
+                ExporterServer.document(file(keys)).root().mapping("httpServer").orElseThrow(),
+                new Variables(Map.of()));
     }
 
     @ParameterizedTest
@@ -35,10 +36,12 @@ final class ExporterPasswordTest {
         "PBKDF2WithHmacSHA512, a67a179a215509e099af49d01dead377adad78dd76cd70b0"
     })
     void aHashIsReadInAnyCaseAndWithColons(String algorithm, String hash) {
-        String withColons =
-                HexFormat.ofDelimiter(":").withUpperCase().formatHex(HexFormat.of().parseHex(hash));
+        String withColons = HexFormat.ofDelimiter(":")
+                .withUpperCase()
+                .formatHex(HexFormat.of().parseHex(hash));
         for (String written : List.of(hash, withColons)) {
-            String keys = "algorithm: " + algorithm + ", salt: sél, iterations: 10, keyLength: 128, passwordHash: '" + written + "'";
+            String keys = "algorithm: " + algorithm + ", salt: sél, iterations: 10, keyLength: 128, passwordHash: '"
+                    + written + "'";
             assertThat(read(keys).isRight()).accepts("pä55").rejects("pa55", "", hash);
             assertThat(ExporterServer.warnings(file(keys))).isEmpty();
         }
@@ -48,12 +51,19 @@ final class ExporterPasswordTest {
     void aShaHashMayLackItsLeadingZeros() {
         String hash = "000234ad5378e166436a58eccfd0e5821598cd7c2552bcd9518cb89be2ffc729";
         for (String written : List.of(hash, hash.substring(3))) {
-            assertThat(read("algorithm: SHA-256, salt: s2124, passwordHash: " + written).isRight()).accepts("pä55");
+            assertThat(read("algorithm: SHA-256, salt: s2124, passwordHash: " + written)
+                            .isRight())
+                    .accepts("pä55");
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"SHA-256, xyz", "SHA-256, 665edc0b04e9526764fc8f51667270bb", "PBKDF2WithHmacSHA1, abc", "PBKDF2WithHmacSHA1, ':'"})
+    @CsvSource({
+        "SHA-256, xyz",
+        "SHA-256, 665edc0b04e9526764fc8f51667270bb",
+        "PBKDF2WithHmacSHA1, abc",
+        "PBKDF2WithHmacSHA1, ':'"
+    })
     void aMalformedHashIsAWarningAndAcceptsNothing(String algorithm, String hash) {
         String keys = "algorithm: " + algorithm + ", salt: s, passwordHash: '" + hash + "'";
         assertThat(read(keys).isRight()).rejects("", hash);
@@ -65,7 +75,9 @@ final class ExporterPasswordTest {
 
     @Test
     void plaintextIsReadInAnyCase() {
-        assertThat(read("algorithm: PLAINTEXT, password: a").isRight()).accepts("a").rejects("b");
+        assertThat(read("algorithm: PLAINTEXT, password: a").isRight())
+                .accepts("a")
+                .rejects("b");
     }
 
     @ParameterizedTest
@@ -93,17 +105,14 @@ final class ExporterPasswordTest {
         try (ExporterServer server =
                 ExporterServer.start(file("password: '${SECRET}'").replace("prom", "'${USER_NAME}'"))) {
             assertThat(server.get("/metrics", basic("prom:${SECRET}")).status()).isEqualTo(401);
-            assertThat(server.get("/metrics", basic("prom:from-variable")).status()).isEqualTo(200);
+            assertThat(server.get("/metrics", basic("prom:from-variable")).status())
+                    .isEqualTo(200);
         }
         assertThat(read("password: ' a${B} '").isRight()).accepts(" a${B} ");
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     password: ' '                           | basic.password (expected: a text that is not blank)
                     passwordHash: abcd, salt: s             | basic.password (expected
                     password: hunter2, algorithm: MD5       | basic.algorithm (expected: plaintext, SHA-1
@@ -120,10 +129,7 @@ final class ExporterPasswordTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     {authentication: {plugin: {class: a.B}}}                                    | set token-file
                     {authentication: {plugin: {class: a.B}, basic: {username: a, password: b}}} | set token-file
                     {authentication: {environment: {username: a}}}                              | basic below it

@@ -77,7 +77,10 @@ final class ExporterPrometheusTest {
         try (Running product = startProduct(stores);
                 Running prometheus = startPrometheus(program, stores)) {
             for (String query : List.of(
-                    "up{job='secret'} == 1", "product_threads > 0", "jvm_threads_current > 0", "up{job='wrong'} == 0")) {
+                    "up{job='secret'} == 1",
+                    "product_threads > 0",
+                    "jvm_threads_current > 0",
+                    "up{job='wrong'} == 0")) {
                 await(query)
                         .untilAsserted(() -> assertThat(query(query))
                                 .as(() -> product.output() + prometheus.output())

@@ -70,7 +70,11 @@ final class ExporterServer implements AutoCloseable {
                 .check("disk", CheckOptions.readiness(), () -> HealthResult.unhealthy(MESSAGE))
                 .metrics(MetricsSource.of("queue", List.of(MetricFamily.gauge("queue_length", "Items.", () -> 7))));
         ExporterHttp.read(document(yaml).root(), ENVIRONMENT)
-                .applyTo(builder, settings, argument, JmxSource.of("*:*").withRules(JmxRules.builder().build()));
+                .applyTo(
+                        builder,
+                        settings,
+                        argument,
+                        JmxSource.of("*:*").withRules(JmxRules.builder().build()));
         return builder.listen("127.0.0.1", 0);
     }
 

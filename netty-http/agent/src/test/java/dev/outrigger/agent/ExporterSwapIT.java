@@ -47,7 +47,8 @@ class ExporterSwapIT {
         }
         try (Running host = Running.start(directory, "host", host(options, directory.toString()))) {
             for (int port : ports) {
-                await().untilAsserted(() -> assertThat(Answer.of(port, "/metrics").body())
+                await().untilAsserted(() -> assertThat(
+                                Answer.of(port, "/metrics").body())
                         .contains("\nat_" + port + " ", "\njvm_memory_used_bytes{", "jmx_exporter_build_info")
                         .containsOnlyOnce("\nat_"));
             }
@@ -75,8 +76,11 @@ class ExporterSwapIT {
     void aRuntimeThatTheAgentCannotUseOnlyGetsAWarning() throws IOException {
         List<String> options = List.of("--limit-modules=java.base,java.instrument", agent(0, "{}"));
 
-        Running.Outcome outcome = Running.toEnd(host(options).stream()
-                .map(word -> word.replace(SteppedHost.class.getName(), "-version")).toList(), "");
+        Running.Outcome outcome = Running.toEnd(
+                host(options).stream()
+                        .map(word -> word.replace(SteppedHost.class.getName(), "-version"))
+                        .toList(),
+                "");
 
         assertThat(outcome.output()).contains("WARN The process runs without the agent", "java.management");
         assertThat(outcome.code()).isZero();
@@ -128,7 +132,8 @@ class ExporterSwapIT {
 
             assertThat(Files.readAllLines(classes))
                     .anyMatch(line -> line.contains("JmxSource"))
-                    .noneMatch(line -> line.matches(".*(snakeyaml|prometheus\\.metrics|internal\\.rules\\.|ConfiguredExporter).*"));
+                    .noneMatch(line -> line.matches(
+                            ".*(snakeyaml|prometheus\\.metrics|internal\\.rules\\.|ConfiguredExporter).*"));
         }
     }
 }

@@ -40,7 +40,8 @@ final class ExporterTlsTest {
         return "mutualTLS: true\ntrustStore: {filename: " + trustStore + ", password: '${SECRET}'}\n";
     }
 
-    private static SSLSession scrape(ExporterServer server, SSLSocketFactory client, String... protocols) throws IOException {
+    private static SSLSession scrape(ExporterServer server, SSLSocketFactory client, String... protocols)
+            throws IOException {
         try (SSLSocket socket = (SSLSocket) client.createSocket(InetAddress.getLoopbackAddress(), server.port())) {
             if (protocols.length > 0) {
                 socket.setEnabledProtocols(protocols);

@@ -35,8 +35,8 @@ public final class GuardingHost {
         @Override
         public MBeanServer newMBeanServer(String domain, MBeanServer outer, MBeanServerDelegate delegate) {
             MBeanServer server = super.newMBeanServer(domain, outer, delegate);
-            return (MBeanServer)
-                    Proxy.newProxyInstance(null, new Class<?>[] {MBeanServer.class}, (proxy, method, arguments) -> {
+            return (MBeanServer) Proxy.newProxyInstance(
+                    null, new Class<?>[] {MBeanServer.class}, (proxy, method, arguments) -> {
                         if (method.getName().startsWith("getAttribute")
                                 && ((ObjectName) arguments[0]).getDomain().equals("guarded")) {
                             throw new SecurityException("no user");

@@ -52,7 +52,10 @@ class JvmSeriesTest {
             } else if (line.startsWith("jvm_") || line.startsWith("process_")) {
                 series.add(line.replaceFirst("[{ ].*", "")
                         + type
-                        + LABEL.matcher(line).results().map(label -> " " + label.group(1)).collect(Collectors.joining()));
+                        + LABEL.matcher(line)
+                                .results()
+                                .map(label -> " " + label.group(1))
+                                .collect(Collectors.joining()));
             }
         }
         return series;

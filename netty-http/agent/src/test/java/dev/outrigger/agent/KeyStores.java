@@ -31,7 +31,8 @@ final class KeyStores {
         Path file = directory.resolve("all.p12");
         for (String alias : aliases) {
             List<String> command = new ArrayList<>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+            command.add(
+                    Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
             command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "EC", "-alias", alias));
             command.addAll(List.of("-dname", "CN=" + alias, "-ext", "san=ip:127.0.0.1"));
             command.addAll(List.of("-keystore", file.toString(), "-storepass", PASSWORD));
@@ -63,7 +64,10 @@ final class KeyStores {
     }
 
     Path pemKey(String alias) throws IOException, GeneralSecurityException {
-        return pem(alias + ".key", "PRIVATE KEY", all.getKey(alias, PASSWORD.toCharArray()).getEncoded());
+        return pem(
+                alias + ".key",
+                "PRIVATE KEY",
+                all.getKey(alias, PASSWORD.toCharArray()).getEncoded());
     }
 
     /** Returns a client that trusts all certificates, and has the keys of these aliases. */
@@ -103,6 +107,7 @@ final class KeyStores {
     private Path pem(String name, String label, byte[] content) throws IOException {
         String base64 = Base64.getMimeEncoder().encodeToString(content);
         return Files.writeString(
-                directory.resolve(name), "-----BEGIN " + label + "-----\n" + base64 + "\n-----END " + label + "-----\n");
+                directory.resolve(name),
+                "-----BEGIN " + label + "-----\n" + base64 + "\n-----END " + label + "-----\n");
     }
 }

@@ -109,7 +109,9 @@ final class PasswordChecksTest {
             for (int i = 0; i < 100; i++) {
                 wrong.add(request(sidecar, "/metrics", "prom:wrong-" + i));
                 for (String path : List.of("/-/healthy", "/livez")) {
-                    assertThat(ExporterServer.read(request(sidecar, path, "prom:probe")).status()).isEqualTo(200);
+                    assertThat(ExporterServer.read(request(sidecar, path, "prom:probe"))
+                                    .status())
+                            .isEqualTo(200);
                 }
             }
             Socket right = request(sidecar, "/metrics", "prom:right");
@@ -124,7 +126,8 @@ final class PasswordChecksTest {
     }
 
     private static Socket request(OpsSidecar sidecar, String path, String credentials) throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), sidecar.address().getPort());
+        Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), sidecar.address().getPort());
         ExporterServer.write(socket, "GET", path, basic(credentials));
         return socket;
     }

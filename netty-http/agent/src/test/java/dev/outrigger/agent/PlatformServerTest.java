@@ -77,7 +77,8 @@ class PlatformServerTest {
             assertThat(names(view, pattern)).isNotEmpty().isEqualTo(names(platform, pattern));
         }
         for (ObjectName name : view.queryNames(null, null)) {
-            assertThat(view.getMBeanInfo(name).getClassName()).isEqualTo(platform.getMBeanInfo(name).getClassName());
+            assertThat(view.getMBeanInfo(name).getClassName())
+                    .isEqualTo(platform.getMBeanInfo(name).getClassName());
             assertThat(attributes(view, name)).isEqualTo(attributes(platform, name));
         }
     }
@@ -96,7 +97,8 @@ class PlatformServerTest {
         servers.add(platform);
 
         assertThat(names(view, "j*:*")).isEqualTo(names(platform, "j*:*"));
-        assertThat(JmxCheck.of(strictView, "jdk.management.jfr:type=FlightRecorder").check())
+        assertThat(JmxCheck.of(strictView, "jdk.management.jfr:type=FlightRecorder")
+                        .check())
                 .isEqualTo(HealthResult.healthy());
     }
 
@@ -119,8 +121,10 @@ class PlatformServerTest {
         servers.addAll(List.of(serverWith("host:type=First"), serverWith("host:type=Second"), platform));
 
         assertThat(names(view, "host:*")).containsExactly("host:type=First");
-        assertThat(view.getAttribute(new ObjectName("host:type=First"), "Length")).isEqualTo(7);
-        assertThat(view.isRegistered(new ObjectName("java.util.logging:type=Logging"))).isTrue();
+        assertThat(view.getAttribute(new ObjectName("host:type=First"), "Length"))
+                .isEqualTo(7);
+        assertThat(view.isRegistered(new ObjectName("java.util.logging:type=Logging")))
+                .isTrue();
     }
 
     @Test

@@ -67,7 +67,8 @@ class ReloadedRulesTest {
             Files.setLastModifiedTime(Files.writeString(file, named(name)), FileTime.fromMillis(0));
         }
         Path data = Files.createSymbolicLink(directory.resolve("..data"), Path.of("a"));
-        ReloadedRules rules = start(Files.createSymbolicLink(directory.resolve("rules.yml"), Path.of("..data/rules.yml")));
+        ReloadedRules rules =
+                start(Files.createSymbolicLink(directory.resolve("rules.yml"), Path.of("..data/rules.yml")));
 
         Files.move(Files.createSymbolicLink(directory.resolve("..data_tmp"), Path.of("b")), data, ATOMIC_MOVE);
 

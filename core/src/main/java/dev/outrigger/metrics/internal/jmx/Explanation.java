@@ -62,7 +62,9 @@ final class Explanation {
         this.rules = rules;
         this.selection = selection;
         Map<List<Boolean>, Rule> byForm = new LinkedHashMap<>();
-        rules.rules().forEach(rule -> byForm.putIfAbsent(List.of(rule.fields().snakeCase(), rule.fields().cache()), rule));
+        rules.rules()
+                .forEach(rule -> byForm.putIfAbsent(
+                        List.of(rule.fields().snakeCase(), rule.fields().cache()), rule));
         this.viewpoints = List.copyOf(byForm.values());
     }
 
@@ -86,7 +88,8 @@ final class Explanation {
     /** @param scrapes know the series of other MBeans, which can change the type and the labels of a family */
     String text(List<Section> sections, List<FailedFamily> failures, Optional<RuleScrapes> scrapes) {
         line("MBeans that match " + pattern + ": " + found);
-        Map<Place, String> series = series(sections, scrapes.map(RuleScrapes::layouts).orElse(List.of()));
+        Map<Place, String> series =
+                series(sections, scrapes.map(RuleScrapes::layouts).orElse(List.of()));
         for (Section section : sections) {
             section.write(series);
         }
@@ -102,7 +105,8 @@ final class Explanation {
         }
         List<Rule> unused =
                 rules.rules().stream().filter(rule -> !matched.contains(rule)).toList();
-        paragraph("Rules that match nothing here: " + unused.size() + " of " + rules.rules().size());
+        paragraph("Rules that match nothing here: " + unused.size() + " of "
+                + rules.rules().size());
         for (Rule rule : unused) {
             boolean elsewhere = scrapes.filter(all -> all.hasMatched(rule)).isPresent();
             line("  " + rule.origin() + (elsewhere ? " (has matched in a scrape): " : ": ")
@@ -202,7 +206,8 @@ final class Explanation {
 
         @Override
         public void other(Leaf leaf, @Nullable Object value) {
-            String what = value == null ? "null" : "the class " + value.getClass().getTypeName();
+            String what =
+                    value == null ? "null" : "the class " + value.getClass().getTypeName();
             add(leaf.text(false), "rules do not see " + what, -1);
         }
 

@@ -79,7 +79,8 @@ public final class JmxBean {
         }
     }
 
-    record Kind(String domain, @Nullable String type, @Nullable String className) {}
+    record Kind(
+            String domain, @Nullable String type, @Nullable String className) {}
 
     public ObjectName name() {
         return name;

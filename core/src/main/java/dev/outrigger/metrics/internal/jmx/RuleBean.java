@@ -36,8 +36,20 @@ final class RuleBean {
 
     /** The types whose text is known, so that a plan can tell that no rule matches any value. */
     private static final Set<String> PLAIN_NUMBERS = Stream.of(
-                    byte.class, short.class, int.class, long.class, float.class, double.class, Byte.class, Short.class,
-                    Integer.class, Long.class, Float.class, Double.class, BigInteger.class, BigDecimal.class)
+                    byte.class,
+                    short.class,
+                    int.class,
+                    long.class,
+                    float.class,
+                    double.class,
+                    Byte.class,
+                    Short.class,
+                    Integer.class,
+                    Long.class,
+                    Float.class,
+                    Double.class,
+                    BigInteger.class,
+                    BigDecimal.class)
             .map(Class::getName)
             .collect(Collectors.toUnmodifiableSet());
 
@@ -127,7 +139,8 @@ final class RuleBean {
         this.extras = customizer == null
                 ? List.of()
                 : customizer.extraMetrics().stream()
-                        .map(extra -> new Extra(new LeafNode(all.leaf(extra.name(), extra.description())), extra.value()))
+                        .map(extra ->
+                                new Extra(new LeafNode(all.leaf(extra.name(), extra.description())), extra.value()))
                         .toList();
     }
 

@@ -77,7 +77,8 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
         ObjectName mbeans = pattern;
         return List.of(HostCall.of("", "", () -> {
             MBeanServer target = server.get();
-            List<ObjectName> names = target.queryNames(mbeans, null).stream().sorted().toList();
+            List<ObjectName> names =
+                    target.queryNames(mbeans, null).stream().sorted().toList();
             Explanation explanation = new Explanation(mbeans, names.size(), rules.get(), selection);
             List<SectionCall> calls = names.stream()
                     .map(name -> new SectionCall(name, explanation, target))

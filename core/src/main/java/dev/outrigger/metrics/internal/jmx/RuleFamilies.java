@@ -139,7 +139,8 @@ final class RuleFamilies {
     private static FailedFamily failure(List<Loss> losses) {
         Lost lost = losses.get(0).lost();
         int end = (lost.cause() + " ").indexOf(". ");
-        String subject = lost.rule().origin() + " (" + (end < 0 ? lost.cause() : lost.cause().substring(0, end)) + ")";
+        String subject = lost.rule().origin() + " ("
+                + (end < 0 ? lost.cause() : lost.cause().substring(0, end)) + ")";
         String leaf = losses.get(0).leaf().text(false);
         String samples = losses.size() == 1
                 ? "The sample of " + leaf + " is lost. "

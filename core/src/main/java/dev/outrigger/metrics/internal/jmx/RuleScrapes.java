@@ -266,7 +266,8 @@ final class RuleScrapes {
             // A new MBean is planned in any scrape, so that those that were found with it can be served.
             return filter.names().isEmpty()
                     || bean.layout() == null
-                    || (possibleNames(filter).includeRequested(bean.name().getDomain()) && bean.mayGive(filter.names()));
+                    || (possibleNames(filter).includeRequested(bean.name().getDomain())
+                            && bean.mayGive(filter.names()));
         }
 
         @Override

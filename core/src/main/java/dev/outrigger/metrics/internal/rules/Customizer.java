@@ -13,6 +13,7 @@ public record Customizer(
 
     boolean fits(ObjectName bean) {
         return bean.getDomain().equals(domain)
-                && properties.entrySet().stream().allMatch(key -> key.getValue().equals(bean.getKeyProperty(key.getKey())));
+                && properties.entrySet().stream()
+                        .allMatch(key -> key.getValue().equals(bean.getKeyProperty(key.getKey())));
     }
 }

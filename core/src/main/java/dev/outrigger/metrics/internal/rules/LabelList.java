@@ -48,6 +48,7 @@ final class LabelList {
             return FixedLabels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
         }
         List<String> names = pool.share(List.copyOf(labels.keySet()));
-        return pool.share(FixedLabels.of(names, labels.values().stream().map(pool::share).toList()));
+        return pool.share(
+                FixedLabels.of(names, labels.values().stream().map(pool::share).toList()));
     }
 }

@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param attribute the name of the attribute, or of the innermost item
  * @param description that of the attribute, or of the composite type
  */
-public record Leaf(String domain, List<Key> keys, List<String> path, String attribute, @Nullable String description) {
+public record Leaf(
+        String domain,
+        List<Key> keys,
+        List<String> path,
+        String attribute,
+        @Nullable String description) {
 
     /** A key of an MBean's name, or an index of a row. */
     public record Key(String name, String value) {}

@@ -14,7 +14,8 @@ final class NumberText {
 
     /** Returns whether a number has such a text. A class of the host can write anything. */
     static boolean isPlain(Number number) {
-        return isBoxed(number) || PLAIN.matcher(String.valueOf(number.toString())).matches();
+        return isBoxed(number)
+                || PLAIN.matcher(String.valueOf(number.toString())).matches();
     }
 
     static boolean isBoxed(Number number) {

@@ -19,7 +19,8 @@ final class OutlineParser {
 
     private static final Step NOTHING = new Step.Sequence(List.of());
 
-    private static final String ASCII = IntStream.range(0, 128).mapToObj(Character::toString).collect(joining());
+    private static final String ASCII =
+            IntStream.range(0, 128).mapToObj(Character::toString).collect(joining());
     private static final int MAX_DEPTH = 32;
 
     private static final Pattern CLASS = Pattern.compile(
@@ -75,7 +76,8 @@ final class OutlineParser {
         if (source.endsWith("$")
                 && root instanceof Step.Sequence sequence
                 && sequence.parts().get(sequence.parts().size() - 1) instanceof Step.Condition) {
-            return new Step.Sequence(sequence.parts().subList(0, sequence.parts().size() - 1));
+            return new Step.Sequence(
+                    sequence.parts().subList(0, sequence.parts().size() - 1));
         }
         return root;
     }

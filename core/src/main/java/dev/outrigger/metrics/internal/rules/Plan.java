@@ -112,7 +112,8 @@ public final class Plan {
                 return new Match.Result(
                         mayGiveSample(rule.index(), texts, value)
                                 ? e.loss(rule)
-                                : new Outcome.Dropped(rule, "the text is too costly to match, and could give no sample"));
+                                : new Outcome.Dropped(
+                                        rule, "the text is too costly to match, and could give no sample"));
             }
         }
         return Match.Result.NO_MATCH;

@@ -54,7 +54,8 @@ public final class Rule {
         this.help = fields.help == null ? null : Template.parse(fields.help, groups);
         this.value = fields.value == null || fields.value.isEmpty() ? null : Template.parse(fields.value, groups);
         this.labels = fields.labels.entrySet().stream()
-                .map(label -> new Label(Template.parse(label.getKey(), groups), Template.parse(label.getValue(), groups)))
+                .map(label ->
+                        new Label(Template.parse(label.getKey(), groups), Template.parse(label.getValue(), groups)))
                 .toList();
         this.seriesTemplates = Stream.concat(
                         Stream.concat(Stream.ofNullable(name), Stream.ofNullable(help)),

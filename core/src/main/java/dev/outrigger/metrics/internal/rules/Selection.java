@@ -39,6 +39,7 @@ public record Selection(
     }
 
     private static Map<ObjectName, Set<String>> copy(Map<ObjectName, Set<String>> lists) {
-        return lists.entrySet().stream().collect(toUnmodifiableMap(Map.Entry::getKey, list -> Set.copyOf(list.getValue())));
+        return lists.entrySet().stream()
+                .collect(toUnmodifiableMap(Map.Entry::getKey, list -> Set.copyOf(list.getValue())));
     }
 }

@@ -29,7 +29,8 @@ public record Series(
         if (ownHelp != null) {
             return ownHelp;
         }
-        String source = leaf.domain() + ":name=" + key("name") + ",type=" + key("type") + ",attribute=" + leaf.attribute();
+        String source =
+                leaf.domain() + ":name=" + key("name") + ",type=" + key("type") + ",attribute=" + leaf.attribute();
         String description = leaf.description();
         return description == null || description.equals(leaf.attribute()) ? source : description + " " + source;
     }

@@ -59,7 +59,8 @@ final class Template {
                 part.start(groups);
             } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
                 String reference = source.substring(i - 1, end);
-                return faulty(source, "uses the group " + reference + ", which the pattern lacks. Correct one of them.");
+                return faulty(
+                        source, "uses the group " + reference + ", which the pattern lacks. Correct one of them.");
             }
             parts.add(part);
             literal.setLength(0);

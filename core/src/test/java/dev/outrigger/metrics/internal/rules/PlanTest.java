@@ -54,12 +54,17 @@ class PlanTest {
 
     @Test
     void aNumberThatNoRuleCanMatchIsNotWanted() {
-        assertThat(plan(rule("<>(\\d+)thPercentile", "x"), rule("Value: (\\d+)", "x")).wantsNumbers()).isFalse();
-        assertThat(plan(rule("name=(.+), type=(.+)><>Count: (\\d+)", "x")).wantsNumbers()).isFalse();
+        assertThat(plan(rule("<>(\\d+)thPercentile", "x"), rule("Value: (\\d+)", "x"))
+                        .wantsNumbers())
+                .isFalse();
+        assertThat(plan(rule("name=(.+), type=(.+)><>Count: (\\d+)", "x")).wantsNumbers())
+                .isFalse();
         assertThat(plan(rule("Count: (true|false)", "x")).wantsNumbers()).isFalse();
         assertThat(plan(rule("Count", ""), JmxRule.builder()).wantsNumbers()).isFalse();
         assertThat(plan(rule("Count: 42", "x")).wantsNumbers()).isTrue();
-        assertThat(plan(rule("Count", "$1")).wantsNumbers()).as("a loss is counted").isTrue();
+        assertThat(plan(rule("Count", "$1")).wantsNumbers())
+                .as("a loss is counted")
+                .isTrue();
     }
 
     @Test
@@ -168,14 +173,17 @@ class PlanTest {
         RuleSet rules = RuleSets.of(rule("name=(.+)><>(\\w+)", "x_$2").label("name", "$1"));
         Series first = (Series) rules.plan(leaf("a:name=1", "Count")).apply(1);
 
-        assertThat(((Series) rules.plan(leaf("a:name=1", "Max")).apply(1)).labels()).isSameAs(first.labels());
-        assertThat(((Series) rules.plan(leaf("a:name=2", "Count")).apply(1)).name()).isSameAs(first.name());
+        assertThat(((Series) rules.plan(leaf("a:name=1", "Max")).apply(1)).labels())
+                .isSameAs(first.labels());
+        assertThat(((Series) rules.plan(leaf("a:name=2", "Count")).apply(1)).name())
+                .isSameAs(first.name());
     }
 
     @Test
     void aMissingGroupLosesTheSampleAndNamesTheRule() {
         assertThat(loss(rule("(C)ount", "x").label("a", "$2").origin("shop.yml:12"), 1))
-                .isEqualTo("shop.yml:12: The template '$2' uses the group $2, which the pattern lacks. Correct one of them.");
+                .isEqualTo(
+                        "shop.yml:12: The template '$2' uses the group $2, which the pattern lacks. Correct one of them.");
         assertThat(loss(rule("Count", "${queue}"), 1)).startsWith("rule 1: ").contains("${queue}");
         assertThat(loss(rule("Count", "x").help("5 $"), 1)).contains("names no group");
         assertThat(loss(rule("Count", "x").value("1\\"), "text")).contains("backslash");
@@ -184,7 +192,8 @@ class PlanTest {
     @Test
     void anInvalidOrRepeatedLabelNameLosesTheSample() {
         assertThat(loss(rule("Count", "x").label("a:b", "c"), 1)).contains("colon");
-        assertThat(loss(rule("Count", "x").label("a-b", "c").label("a.b", "d"), 1)).contains("same name");
+        assertThat(loss(rule("Count", "x").label("a-b", "c").label("a.b", "d"), 1))
+                .contains("same name");
     }
 
     @Test
@@ -219,12 +228,14 @@ class PlanTest {
         JmxRule.Builder absentText = rule("(.*a){12}Percentile", "x").value("1");
         JmxRule.Builder wrongOrder = rule("(.*a){12}shop", "x").value("1");
 
-        assertThat(sample(plan(absentText, wrongOrder, rule("Count", "y").value("2")), LONG_TEXT)).isEqualTo("y{} 2.0");
+        assertThat(sample(plan(absentText, wrongOrder, rule("Count", "y").value("2")), LONG_TEXT))
+                .isEqualTo("y{} 2.0");
     }
 
     @Test
     void aPatternThatOverflowsTheStackLosesTheSample() {
-        assertThat(loss(rule("Count: (a|bc)*", "x").value("1"), "a".repeat(200_000))).contains("stack");
+        assertThat(loss(rule("Count: (a|bc)*", "x").value("1"), "a".repeat(200_000)))
+                .contains("stack");
     }
 
     @Test
@@ -266,7 +277,8 @@ class PlanTest {
                 rule("shop<type=(.+), (.+)=(.+)><>Count: (.+)", "x").value("1"));
 
         assertThat(sample(plan, text.substring(0, 5_000))).isEqualTo("x{} 1.0");
-        assertThat(sample(plan(rule("shop<.*><>(.+): (.+)", "x").value("1")), text)).isEqualTo("x{} 1.0");
+        assertThat(sample(plan(rule("shop<.*><>(.+): (.+)", "x").value("1")), text))
+                .isEqualTo("x{} 1.0");
     }
 
     private static Plan plan(JmxRule.Builder... rules) {

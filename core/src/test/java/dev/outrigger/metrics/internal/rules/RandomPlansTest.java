@@ -18,26 +18,147 @@ import org.junit.jupiter.api.Test;
 class RandomPlansTest {
 
     private static final List<String> ATOMS = List.of(
-            ".", ".", ".", "\\d", "\\w", "\\S", "\\s", "\\D", "[^:]", "[^,]", "[a-z-]", "[]a>]", "[\\w&&[^7]]", "\\p{L}",
-            ":", ": ", ": ", " ", ">", "<>", "=", "a", "N", "A", "E", "7", "42", "-", "\\.", "ty", "é", "\\x3A", "\\Q: \\E",
-            "^", "$", "\\b", "\\B", "\\z", "\\1", "(?i)", "(?s)", "(?m)", "(?-i)", "\\n");
+            ".",
+            ".",
+            ".",
+            "\\d",
+            "\\w",
+            "\\S",
+            "\\s",
+            "\\D",
+            "[^:]",
+            "[^,]",
+            "[a-z-]",
+            "[]a>]",
+            "[\\w&&[^7]]",
+            "\\p{L}",
+            ":",
+            ": ",
+            ": ",
+            " ",
+            ">",
+            "<>",
+            "=",
+            "a",
+            "N",
+            "A",
+            "E",
+            "7",
+            "42",
+            "-",
+            "\\.",
+            "ty",
+            "é",
+            "\\x3A",
+            "\\Q: \\E",
+            "^",
+            "$",
+            "\\b",
+            "\\B",
+            "\\z",
+            "\\1",
+            "(?i)",
+            "(?s)",
+            "(?m)",
+            "(?-i)",
+            "\\n");
     private static final List<String> RARE_ATOMS = List.of(
-            "\\Q.\\E", "\\Q\\\\E", "\\Q)|\\E", "\\Q\\E", "\\Q7\\E", "\\Q: 4\\E", "[\\Q]:\\E]", "[a[0-9]]", "[^a[^7]]",
-            "[^]a]", "[\\]7]", "[\\p{L}&&[^a]&&\\w]", "[\\s\\S]", "[😀7]", "[^\\x{1F600}]", "[\\uD83D\\uDE00]", "[$]",
-            "\\pN", "\\P{L}", "\\p{IsLatin}", "\\p{Lu}", "\\p{So}", "\\p{Graph}", "\\h", "\\v", "\\V", "\\W", "\\R", "\\X",
-            "\\u0037", "\\u212A", "\\uD83D\\uDE00", "\\x{37}", "\\067", "\\cJ", "\\N{COLON}", "\\r", "\\é", "\\$", "\\ ",
-            "😀", "ſ", "İ", "]", "}", "#", "\\A", "\\Z", "\\G", "\\k<n>", "()", "(?:)", "(|a)", "{2}",
-            "(?iu)", "(?U)", "(?d)", "(?x)", "(?s-m)", ")(", ")(?:", ")|(");
+            "\\Q.\\E",
+            "\\Q\\\\E",
+            "\\Q)|\\E",
+            "\\Q\\E",
+            "\\Q7\\E",
+            "\\Q: 4\\E",
+            "[\\Q]:\\E]",
+            "[a[0-9]]",
+            "[^a[^7]]",
+            "[^]a]",
+            "[\\]7]",
+            "[\\p{L}&&[^a]&&\\w]",
+            "[\\s\\S]",
+            "[😀7]",
+            "[^\\x{1F600}]",
+            "[\\uD83D\\uDE00]",
+            "[$]",
+            "\\pN",
+            "\\P{L}",
+            "\\p{IsLatin}",
+            "\\p{Lu}",
+            "\\p{So}",
+            "\\p{Graph}",
+            "\\h",
+            "\\v",
+            "\\V",
+            "\\W",
+            "\\R",
+            "\\X",
+            "\\u0037",
+            "\\u212A",
+            "\\uD83D\\uDE00",
+            "\\x{37}",
+            "\\067",
+            "\\cJ",
+            "\\N{COLON}",
+            "\\r",
+            "\\é",
+            "\\$",
+            "\\ ",
+            "😀",
+            "ſ",
+            "İ",
+            "]",
+            "}",
+            "#",
+            "\\A",
+            "\\Z",
+            "\\G",
+            "\\k<n>",
+            "()",
+            "(?:)",
+            "(|a)",
+            "{2}",
+            "(?iu)",
+            "(?U)",
+            "(?d)",
+            "(?x)",
+            "(?s-m)",
+            ")(",
+            ")(?:",
+            ")|(");
     private static final List<String> OPENINGS = List.of(
-            "(", "(", "(", "(", "(", "(?:", "(?:", "(?=", "(?!", "(?<=", "(?<!", "(?>", "(?i:", "(?<n>", "(?sm:", "(?iU:");
-    private static final List<String> QUANTIFIERS =
-            List.of("*", "*", "+", "+", "?", "*?", "+?", "??", "*+", "++", "?+", "{2}", "{0,3}", "{1,}", "{2,}",
-                    "{0}", "{0,}", "{1,}?", "{1,}+", "{01,2}");
-    private static final List<String> WORDS =
-            List.of("a", "a", "Na", "ty", "7", "42", "a: 7", "A-a", "é", "😀", "a\na", "", "x.y", "aN", "\u212Aſ", "a\r", "e\u0301");
+            "(", "(", "(", "(", "(", "(?:", "(?:", "(?=", "(?!", "(?<=", "(?<!", "(?>", "(?i:", "(?<n>", "(?sm:",
+            "(?iU:");
+    private static final List<String> QUANTIFIERS = List.of(
+            "*", "*", "+", "+", "?", "*?", "+?", "??", "*+", "++", "?+", "{2}", "{0,3}", "{1,}", "{2,}", "{0}", "{0,}",
+            "{1,}?", "{1,}+", "{01,2}");
+    private static final List<String> WORDS = List.of(
+            "a", "a", "Na", "ty", "7", "42", "a: 7", "A-a", "é", "😀", "a\na", "", "x.y", "aN", "\u212Aſ", "a\r",
+            "e\u0301");
     private static final List<Object> VALUES = List.of(
-            7, 0, 42, 42, -1, 777L, 0.5, 0.1f, -1.5e-10, 1e42, Double.NaN, Double.NEGATIVE_INFINITY,
-            new BigDecimal("7E+7"), true, "a", "7", "", "a: b", "a\n7", "😀7", "7\n", "a\r\n", "\uD83D", 7);
+            7,
+            0,
+            42,
+            42,
+            -1,
+            777L,
+            0.5,
+            0.1f,
+            -1.5e-10,
+            1e42,
+            Double.NaN,
+            Double.NEGATIVE_INFINITY,
+            new BigDecimal("7E+7"),
+            true,
+            "a",
+            "7",
+            "",
+            "a: b",
+            "a\n7",
+            "😀7",
+            "7\n",
+            "a\r\n",
+            "\uD83D",
+            7);
 
     private final Random random = Seeds.newRandom();
 
@@ -46,16 +167,20 @@ class RandomPlansTest {
         int plans = Integer.getInteger("plans", 1500);
         Map<String, Integer> kinds = new TreeMap<>();
         for (int i = 0; i < plans; i++) {
-            RuleSet rules = RuleSets.of(random.ints(1 + random.nextInt(2)).mapToObj(n -> rule()).toArray(JmxRule.Builder[]::new));
+            RuleSet rules = RuleSets.of(
+                    random.ints(1 + random.nextInt(2)).mapToObj(n -> rule()).toArray(JmxRule.Builder[]::new));
             Leaf leaf = new Leaf(any(WORDS), List.of(new Leaf.Key("k", any(WORDS))), List.of(), any(WORDS), null);
             Plan plan = rules.plan(leaf);
             for (Object value : VALUES) {
                 compare(rules, plan, value);
             }
-            kinds.merge(plan.wantsNumbers() ? plan.forNumbers().getClass().getSimpleName() : "Dropped", 1, Integer::sum);
+            kinds.merge(
+                    plan.wantsNumbers() ? plan.forNumbers().getClass().getSimpleName() : "Dropped", 1, Integer::sum);
         }
 
-        assertThat(kinds).hasSize(3).allSatisfy((kind, count) -> assertThat(count).as(kind).isGreaterThan(plans / 20));
+        assertThat(kinds)
+                .hasSize(3)
+                .allSatisfy((kind, count) -> assertThat(count).as(kind).isGreaterThan(plans / 20));
     }
 
     private static void compare(RuleSet rules, Plan plan, Object value) {
@@ -74,9 +199,11 @@ class RandomPlansTest {
         } catch (Budget.ExceededException e) {
             return; // The plan has seen without backtracking that the pattern cannot match.
         }
-        if (!actual.equals(expected) || (value instanceof Number && !plan.wantsNumbers() && outcome instanceof Series)) {
-            throw new AssertionError("The rules " + rules.rules().stream().map(Rule::fields).toList() + " gave '" + actual
-                    + "' instead of '" + expected + "' for " + plan.leaf().text(false) + ": " + value);
+        if (!actual.equals(expected)
+                || (value instanceof Number && !plan.wantsNumbers() && outcome instanceof Series)) {
+            throw new AssertionError("The rules "
+                    + rules.rules().stream().map(Rule::fields).toList() + " gave '" + actual + "' instead of '"
+                    + expected + "' for " + plan.leaf().text(false) + ": " + value);
         }
     }
 
@@ -135,7 +262,8 @@ class RandomPlansTest {
 
     private String validPattern() {
         while (true) {
-            String pattern = any(List.of("", "", "^", "<>", ":")) + choice(2) + any(List.of("", "", "", ":(.*)", "(.+)", "$"));
+            String pattern =
+                    any(List.of("", "", "^", "<>", ":")) + choice(2) + any(List.of("", "", "", ":(.*)", "(.+)", "$"));
             try {
                 Rule.compile(pattern);
                 return pattern;

@@ -60,7 +60,9 @@ class RuleTest {
 
     @Test
     void aLabelWithAnEmptyNameOrValueIsLeftOut() {
-        assertThat(sample(5, rule("a<(z)?", "x").label("a-b", "$1").label("a.b", "b").label("$1", "c")))
+        assertThat(sample(
+                        5,
+                        rule("a<(z)?", "x").label("a-b", "$1").label("a.b", "b").label("$1", "c")))
                 .isEqualTo("x{a_b=\"b\"} 5.0");
     }
 
@@ -115,7 +117,8 @@ class RuleTest {
         Plan plan = RuleSets.of(JmxRule.builder().attrNameSnakeCase(true))
                 .plan(leaf("9d:k=_v_,e=,q=\"a\",9z=1,A-b=2", "inItem", "OutEr"));
 
-        assertThat(Leaves.sample(plan, 3)).isEqualTo("_9d_v_OutEr_in_item{A_b=\"2\",_9z=\"1\",e=\"\",q=\"\\\"a\\\"\"} 3.0");
+        assertThat(Leaves.sample(plan, 3))
+                .isEqualTo("_9d_v_OutEr_in_item{A_b=\"2\",_9z=\"1\",e=\"\",q=\"\\\"a\\\"\"} 3.0");
     }
 
     @Test
@@ -123,14 +126,21 @@ class RuleTest {
         RuleSet rules = RuleSets.of(JmxRule.builder().attrNameSnakeCase(true));
         Leaf described = new Leaf("a", LEAF.keys(), List.of(), "GCTimeMs", "Desc");
 
-        assertThat(((Series) rules.plan(described).apply(1)).help()).isEqualTo("Desc a:name=N,type=T,attribute=GCTimeMs");
-        assertThat(((Series) rules.plan(leaf("b:k=v", "X")).apply(1)).help()).isEqualTo("b:name=null,type=null,attribute=X");
+        assertThat(((Series) rules.plan(described).apply(1)).help())
+                .isEqualTo("Desc a:name=N,type=T,attribute=GCTimeMs");
+        assertThat(((Series) rules.plan(leaf("b:k=v", "X")).apply(1)).help())
+                .isEqualTo("b:name=null,type=null,attribute=X");
         assertThat(series(rule("name=(.)", "x").help("Of $1.")).help()).isEqualTo("Of N.");
     }
 
     @Test
     void otherCharactersBecomeOneUnderscore() {
-        assertThat(sample(5, rule("a<", "__x:y.-_é").label("__a", "a").label("9", "b").label("-", "c")))
+        assertThat(sample(
+                        5,
+                        rule("a<", "__x:y.-_é")
+                                .label("__a", "a")
+                                .label("9", "b")
+                                .label("-", "c")))
                 .isEqualTo("_x:y_{_=\"c\",_9=\"b\",_a=\"a\"} 5.0");
         assertThat(series(rule("a<", "٣x")).name()).isEqualTo("__x");
     }
@@ -147,7 +157,8 @@ class RuleTest {
         JmxRule.Builder rule = rule("a<", "X_TOTAL").label("L", "V").type(MetricType.GAUGE);
 
         Series lowerName = series(JmxRules.builder().lowercaseOutputName(true).inferCounterTypeFromName(true), rule);
-        Series lowerLabel = series(JmxRules.builder().lowercaseOutputLabelNames(true).inferCounterTypeFromName(true), rule);
+        Series lowerLabel =
+                series(JmxRules.builder().lowercaseOutputLabelNames(true).inferCounterTypeFromName(true), rule);
 
         assertThat(lowerName.name() + lowerName.labels() + lowerName.type()).isEqualTo("x{L=\"V\"}COUNTER");
         assertThat(lowerLabel.name() + lowerLabel.labels() + lowerLabel.type()).isEqualTo("X_TOTAL{l=\"V\"}GAUGE");
@@ -155,13 +166,15 @@ class RuleTest {
 
     @Test
     void theNamesOf020KeepTheirEndings() {
-        assertThat(series(JmxRules.builder().namesOf020(true), rule("a<", "x.info_total")).name())
+        assertThat(series(JmxRules.builder().namesOf020(true), rule("a<", "x.info_total"))
+                        .name())
                 .isEqualTo("x_info_total");
     }
 
     @Test
     void theObjectNameIsTheMatchedTextBeforeItsLastColon() {
-        Plan plan = RuleSets.of(rule("a<", "x").value("1").attrNameSnakeCase(true)).plan(LEAF);
+        Plan plan =
+                RuleSets.of(rule("a<", "x").value("1").attrNameSnakeCase(true)).plan(LEAF);
 
         assertThat(((Series) plan.apply(5)).objectName()).isEqualTo("a<type=T, name=N><>gctime_ms");
         assertThat(((Series) plan.apply("b:c")).objectName()).isEqualTo("a<type=T, name=N><>gctime_ms: b");
@@ -169,10 +182,14 @@ class RuleTest {
 
     @Test
     void onlyWhatTheExporterRefusesIsRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> JmxRule.builder().pattern("(")).withMessageContaining("'('");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> JmxRule.builder().pattern("("))
+                .withMessageContaining("'('");
         assertThatIllegalArgumentException().isThrownBy(JmxRule.builder().name("x")::build);
-        assertThatIllegalArgumentException().isThrownBy(JmxRule.builder().pattern("a").help("x")::build);
-        assertThatIllegalArgumentException().isThrownBy(JmxRule.builder().pattern("a").label("x", "y")::build);
+        assertThatIllegalArgumentException()
+                .isThrownBy(JmxRule.builder().pattern("a").help("x")::build);
+        assertThatIllegalArgumentException()
+                .isThrownBy(JmxRule.builder().pattern("a").label("x", "y")::build);
         assertThatIllegalArgumentException().isThrownBy(() -> JmxRules.builder().includeObjectNames("no colon"));
         assertThat(sample(5, rule("a)(<", "x$1"))).isEqualTo("x_{} 5.0");
     }
@@ -199,7 +216,9 @@ class RuleTest {
         assertThat(List.of(listed, new ObjectName("a:k=2"), new ObjectName("b:k=1")))
                 .filteredOn(selection::reads)
                 .containsExactly(listed);
-        assertThat(List.of("X", "Y", "Z")).filteredOn(name -> selection.reads(listed, name)).containsExactly("X");
+        assertThat(List.of("X", "Y", "Z"))
+                .filteredOn(name -> selection.reads(listed, name))
+                .containsExactly("X");
         assertThat(selection.reads(new ObjectName("a:k=3"), "X")).isFalse();
     }
 
@@ -214,10 +233,13 @@ class RuleTest {
                 JmxRule.builder());
         Series series = (Series) rules.plan(LEAF).apply(1);
 
-        assertThat(rules.customizer(new ObjectName("a:type=T,name=N")).orElseThrow().attributesAsLabels())
+        assertThat(rules.customizer(new ObjectName("a:type=T,name=N"))
+                        .orElseThrow()
+                        .attributesAsLabels())
                 .containsExactly("Two");
         assertThat(rules.customizer(new ObjectName("b:type=T"))).isEmpty();
-        assertThat(((Series) rules.withLabels(series, Map.of("Two", "2"))).labels()).hasToString("{name=\"N\",two=\"2\"}");
+        assertThat(((Series) rules.withLabels(series, Map.of("Two", "2"))).labels())
+                .hasToString("{name=\"N\",two=\"2\"}");
         assertThat(rules.withLabels(series, Map.of("Name", "2"))).isInstanceOf(Outcome.Lost.class);
     }
 

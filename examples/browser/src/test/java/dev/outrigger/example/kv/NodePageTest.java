@@ -139,7 +139,12 @@ class NodePageTest {
         await().until(() -> node.get("/api/v1/status").body().contains("\"Not well: backup-latest\""));
         browser.open(node.opsPort());
         assertFirstScreen(
-                "failed-backup", "is ready for traffic", "backup-latest", "the backup of 20", " failed: ", "Repair the cause");
+                "failed-backup",
+                "is ready for traffic",
+                "backup-latest",
+                "the backup of 20",
+                " failed: ",
+                "Repair the cause");
         browser.await(() -> browser.text("#facts").contains("The latest backup (just now) failed: "));
 
         browser.click("Backups");

@@ -107,8 +107,12 @@ final class CertificateBundleTest {
     @Test
     void aRenewalInAnotherOrderIsUsedAndASkippedCertificateDoesNotExpire() throws Exception {
         write("server middle", "server");
-        TlsSource source =
-                TlsSource.read(TlsIdentity.pem(bundle(), key()), Optional.empty(), false, TlsAlgorithms.DEFAULT, InstantSource.system());
+        TlsSource source = TlsSource.read(
+                TlsIdentity.pem(bundle(), key()),
+                Optional.empty(),
+                false,
+                TlsAlgorithms.DEFAULT,
+                InstantSource.system());
 
         write("renewed renewed root other middle", "renewed");
         source.watchedFiles().forEach(WatchedResource::refresh);

@@ -23,16 +23,57 @@ record GeneratedBean(String domain, List<Map.Entry<String, String>> keys, List<P
 
     static final int STEPS = 4;
 
-    private static final List<String> DOMAINS = List.of("app", "app", "app.db", "App.Cache", "my-app", "9lives", "a__b");
+    private static final List<String> DOMAINS =
+            List.of("app", "app", "app.db", "App.Cache", "my-app", "9lives", "a__b");
     private static final List<String> KEYS =
             List.of("type", "type", "name", "name", "key", "Topic", "topic", "client-id", "0th", "a b", "_x");
     private static final List<String> KEY_VALUES = List.of(
-            "Pool", "Pool", "Queue", "BytesInPerSec", "orders", "a.b-c", "7", "total", "", "two words", "größe", "$1",
-            "<x>", "back\\slash", "\"quoted\"", "\"a,b=c\"", "\"host:80\"", "\"say \\\"hi\\\"\"", "\"a\\nb\"", "\"\"");
+            "Pool",
+            "Pool",
+            "Queue",
+            "BytesInPerSec",
+            "orders",
+            "a.b-c",
+            "7",
+            "total",
+            "",
+            "two words",
+            "größe",
+            "$1",
+            "<x>",
+            "back\\slash",
+            "\"quoted\"",
+            "\"a,b=c\"",
+            "\"host:80\"",
+            "\"say \\\"hi\\\"\"",
+            "\"a\\nb\"",
+            "\"\"");
     private static final List<String> ATTRIBUTES = List.of(
-            "Count", "Count", "Value", "Value", "count", "GCTimeMs", "HTTPRequests", "99thPercentile", "Size_Max",
-            "bytes-total", "bytes", "Total", "requests_total", "requests_created", "build_info", "le_bucket", "x_sum",
-            "x_count", "a.b", "a:b", "in use", "_hidden", "Größe", "ÄnderungsRate", "State");
+            "Count",
+            "Count",
+            "Value",
+            "Value",
+            "count",
+            "GCTimeMs",
+            "HTTPRequests",
+            "99thPercentile",
+            "Size_Max",
+            "bytes-total",
+            "bytes",
+            "Total",
+            "requests_total",
+            "requests_created",
+            "build_info",
+            "le_bucket",
+            "x_sum",
+            "x_count",
+            "a.b",
+            "a:b",
+            "in use",
+            "_hidden",
+            "Größe",
+            "ÄnderungsRate",
+            "State");
 
     /** An attribute. It may keep its value, change it with each step, or even change its type. */
     record Property(String name, String description, long seed, int change, boolean readable, boolean negatives) {
@@ -55,7 +96,10 @@ record GeneratedBean(String domain, List<Map.Entry<String, String>> keys, List<P
          */
         private static boolean mayBePaused(Object value) {
             Object inner = value instanceof Optional<?> optional ? optional.orElse(null) : value;
-            return inner instanceof Number || inner instanceof Date || inner instanceof Object[] || inner instanceof long[];
+            return inner instanceof Number
+                    || inner instanceof Date
+                    || inner instanceof Object[]
+                    || inner instanceof long[];
         }
     }
 

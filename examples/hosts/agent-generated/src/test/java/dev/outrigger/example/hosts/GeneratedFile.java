@@ -102,7 +102,9 @@ final class GeneratedFile {
     private String name(String pattern) {
         String start = choices.of("m", "m", "m_", "Big.Name-", "", "9", "m:", "m__", "\\$");
         String groups = String.join("_", choices.some(0, 2, () -> group(pattern)));
-        return start + groups + choices.of("", "", "", "_total", "_Total", "_count", "_info", "_created_total", "_bucket");
+        return start
+                + groups
+                + choices.of("", "", "", "_total", "_Total", "_count", "_info", "_created_total", "_bucket");
     }
 
     private Map<String, Object> labels(String pattern) {

@@ -58,8 +58,18 @@ final class GeneratedPatterns {
     private String attribute(GeneratedBean bean) {
         String name = literal(choices.of(bean.attributes()).name());
         return choices.of(
-                name, "(" + name + ")", "(" + name + "|used|value)", name + "?", "(\\w+)", "(\\w+)", "(.+)", "(.*)",
-                "([^:]+)", "([a-z_]+)", "(.+?)", "(\\w+)(?<!Count)");
+                name,
+                "(" + name + ")",
+                "(" + name + "|used|value)",
+                name + "?",
+                "(\\w+)",
+                "(\\w+)",
+                "(.+)",
+                "(.*)",
+                "([^:]+)",
+                "([a-z_]+)",
+                "(.+?)",
+                "(\\w+)(?<!Count)");
     }
 
     private String value() {
@@ -67,9 +77,29 @@ final class GeneratedPatterns {
             return choices.of("", "", ":", ": ", ": (.*)", ": (.+)", ": (?<v>.+)", ": .*", ":(.*)");
         }
         return choices.of(
-                ": (\\d+)", ": (\\d+)$", ": (\\d)", ": 42", ": 42$", ": (true|false)", ": (-?[\\d.]+)$", ": (?!0)",
-                ":\\s(\\w+)", ": (.*)E(.*)", ": <cache>", ": (.{2,4})$", ": ([^-].*)", ": (.*?)", ": (.+)(.)", ": (NaN)?",
-                ".*7", ".{5}$", "\\W+(\\d+)", ": (\\S+)", "$", ": (.*)(?<!0)$", ": ([A-Z]+)");
+                ": (\\d+)",
+                ": (\\d+)$",
+                ": (\\d)",
+                ": 42",
+                ": 42$",
+                ": (true|false)",
+                ": (-?[\\d.]+)$",
+                ": (?!0)",
+                ":\\s(\\w+)",
+                ": (.*)E(.*)",
+                ": <cache>",
+                ": (.{2,4})$",
+                ": ([^-].*)",
+                ": (.*?)",
+                ": (.+)(.)",
+                ": (NaN)?",
+                ".*7",
+                ".{5}$",
+                "\\W+(\\d+)",
+                ": (\\S+)",
+                "$",
+                ": (.*)(?<!0)$",
+                ": ([A-Z]+)");
     }
 
     private String literal(String text) {

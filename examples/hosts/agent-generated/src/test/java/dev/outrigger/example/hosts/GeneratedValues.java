@@ -32,16 +32,48 @@ final class GeneratedValues {
     private static final List<String> ITEMS =
             List.of("used", "max", "value", "Value", "key", "name", "type", "Count", "p99.9", "lastGCTime", "in use");
     private static final List<String> TEXTS = List.of(
-            "RUNNING", "stopped", "", "42", "1.5", "0x10", " 7 ", "1d", "NaN", "true", "a b", "a: 5", "x=1, y=2", "<b>",
-            "say \"hi\"", "C:\\dir", "$1", "two\nlines", "größe");
+            "RUNNING",
+            "stopped",
+            "",
+            "42",
+            "1.5",
+            "0x10",
+            " 7 ",
+            "1d",
+            "NaN",
+            "true",
+            "a b",
+            "a: 5",
+            "x=1, y=2",
+            "<b>",
+            "say \"hi\"",
+            "C:\\dir",
+            "$1",
+            "two\nlines",
+            "größe");
     private static final List<Double> DOUBLES =
             List.of(0.0, 1.0, 42.0, 0.5, 1e10, 1.5e-10, 123456.789, Double.NaN, Double.POSITIVE_INFINITY);
     private static final List<Long> LONGS = List.of(0L, 1L, 7L, 42L, 420L, 1234567890123L, Long.MAX_VALUE);
     private static final List<OpenType<?>> SIMPLE = List.of(
-            SimpleType.LONG, SimpleType.LONG, SimpleType.LONG, SimpleType.INTEGER, SimpleType.DOUBLE, SimpleType.DOUBLE,
-            SimpleType.FLOAT, SimpleType.SHORT, SimpleType.BYTE, SimpleType.BIGDECIMAL, SimpleType.BIGINTEGER,
-            SimpleType.BOOLEAN, SimpleType.BOOLEAN, SimpleType.STRING, SimpleType.STRING, SimpleType.STRING,
-            SimpleType.DATE, SimpleType.CHARACTER, SimpleType.OBJECTNAME);
+            SimpleType.LONG,
+            SimpleType.LONG,
+            SimpleType.LONG,
+            SimpleType.INTEGER,
+            SimpleType.DOUBLE,
+            SimpleType.DOUBLE,
+            SimpleType.FLOAT,
+            SimpleType.SHORT,
+            SimpleType.BYTE,
+            SimpleType.BIGDECIMAL,
+            SimpleType.BIGINTEGER,
+            SimpleType.BOOLEAN,
+            SimpleType.BOOLEAN,
+            SimpleType.STRING,
+            SimpleType.STRING,
+            SimpleType.STRING,
+            SimpleType.DATE,
+            SimpleType.CHARACTER,
+            SimpleType.OBJECTNAME);
 
     private final Choices shape;
     private final Choices content;
@@ -108,14 +140,14 @@ final class GeneratedValues {
             return row;
         }
         List<String> columns = List.copyOf(row.keySet());
-        String[] index = shape.some(1, 2, () -> shape.of(columns)).stream()
-                .distinct()
-                .toArray(String[]::new);
+        String[] index =
+                shape.some(1, 2, () -> shape.of(columns)).stream().distinct().toArray(String[]::new);
         return new TabularType("Table", "A table", row, index);
     }
 
     private CompositeType compositeType(int depth) throws OpenDataException {
-        String[] items = shape.some(2, 4, () -> shape.of(ITEMS)).stream().distinct().toArray(String[]::new);
+        String[] items =
+                shape.some(2, 4, () -> shape.of(ITEMS)).stream().distinct().toArray(String[]::new);
         OpenType<?>[] types = new OpenType<?>[items.length];
         for (int i = 0; i < items.length; i++) {
             types[i] = type(depth);

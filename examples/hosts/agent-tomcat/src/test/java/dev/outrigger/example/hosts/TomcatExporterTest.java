@@ -78,7 +78,8 @@ final class TomcatExporterTest {
                   </servlet-mapping>
                 </web-app>
                 """);
-        Files.writeString(Files.createDirectories(directory.resolve("webapps/shop")).resolve("index.html"), "Open");
+        Files.writeString(
+                Files.createDirectories(directory.resolve("webapps/shop")).resolve("index.html"), "Open");
         return Product.of("-Dcatalina.home=" + directory, "org.apache.catalina.startup.Bootstrap", "start");
     }
 }

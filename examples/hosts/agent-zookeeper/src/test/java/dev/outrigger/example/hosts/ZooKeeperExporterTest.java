@@ -55,15 +55,18 @@ final class ZooKeeperExporterTest {
     @ParameterizedTest
     @EnumSource
     void theAgentServesTheSeriesOfTheExporterInAnEnsemble(Exporter exporter) throws Exception {
-        String members = "standaloneEnabled=false\nserver.1=127.0.0.1:%s:%s".formatted(FreePorts.next(), FreePorts.next());
+        String members =
+                "standaloneEnabled=false\nserver.1=127.0.0.1:%s:%s".formatted(FreePorts.next(), FreePorts.next());
         compare(exporter, ZooKeeperSetup.create(directory, 1, members));
     }
 
     private void compare(Exporter exporter, ZooKeeperSetup setup) throws Exception {
         SideBySide both = SideBySide.start(processes, exporter, setup.server(ZooKeeperSetup.QUORUM_MAIN));
-        await("a server that serves").ignoreExceptions().untilAsserted(() -> assertThat(
-                        Http.get(setup.adminPort(), "/commands/srvr").body())
-                .contains("server_state"));
+        await("a server that serves")
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(
+                                Http.get(setup.adminPort(), "/commands/srvr").body())
+                        .contains("server_state"));
         setup.write();
         both.assertEqualWith(RULES, ".*zookeeper.*");
     }

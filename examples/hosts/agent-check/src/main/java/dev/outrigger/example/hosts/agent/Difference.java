@@ -44,7 +44,9 @@ public record Difference(Fact fact, String exporter, String agent) {
         return differences.stream()
                 .map(each -> "%s: exporter %s, agent %s%n"
                         .formatted(
-                                each.fact, Objects.toString(each.exporter, "(none)"), Objects.toString(each.agent, "(none)")))
+                                each.fact,
+                                Objects.toString(each.exporter, "(none)"),
+                                Objects.toString(each.agent, "(none)")))
                 .collect(joining());
     }
 }

@@ -113,7 +113,8 @@ public final class SideBySide {
             return List.of();
         }
         try (Stream<Path> files = Files.list(Path.of(directory))) {
-            List<Path> found = files.filter(file -> file.getFileName().toString().matches(names))
+            List<Path> found = files.filter(
+                            file -> file.getFileName().toString().matches(names))
                     .sorted()
                     .toList();
             assertThat(found).as("the files %s in %s", names, directory).isNotEmpty();
@@ -129,7 +130,9 @@ public final class SideBySide {
         String subject = "%s, %s, %s".formatted(exporter, name, format);
         System.out.println(subject + ": " + first.seriesOfRules().size() + " series of rules");
         softly.assertThat(first.seriesOfRules()).as(subject).isNotEmpty();
-        softly.assertThat(first.value("jmx_config_reload_failure_total")).as(subject).isZero();
+        softly.assertThat(first.value("jmx_config_reload_failure_total"))
+                .as(subject)
+                .isZero();
         List<Difference> differences = lastingDifferences(first, format);
         if (!differences.isEmpty()) {
             softly.fail("%s differs in:%n%s", subject, Difference.describe(differences));

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 enum Tolerance {
 
     /** The agent also serves its own metrics, such as the results of its checks. */
-    OWN_METRICS((version, scrape, it) -> it.exporter() == null && it.fact().name().startsWith("outrigger_")),
+    OWN_METRICS(
+            (version, scrape, it) -> it.exporter() == null && it.fact().name().startsWith("outrigger_")),
 
     /** These values describe the program that answers: how long it took, and what it has cached. */
     VALUES_ABOUT_THE_SCRAPE((version, scrape, it) -> differsInValue(it, "jmx_scrape_(duration_seconds|cached_beans)")),
@@ -27,12 +28,15 @@ enum Tolerance {
             it.fact().isAdded() && it.fact().kind() == Kind.HELP && it.exporter() != null && it.agent() != null),
 
     /** A line {@code # UNIT} only repeats the end of the name, and changes no series. */
-    UNITS_OF_ADDED_METRICS((version, scrape, it) -> it.fact().isAdded() && it.fact().kind() == Kind.UNIT),
+    UNITS_OF_ADDED_METRICS(
+            (version, scrape, it) -> it.fact().isAdded() && it.fact().kind() == Kind.UNIT),
 
     /** 0.20 says when it has created its own three counters. As 1.x, the agent does not. */
     TIMES_OF_CREATION((version, scrape, it) -> version == Exporter.V0_20_0
             && it.agent() == null
-            && it.fact().name().matches("(jmx_config_reload_(success|failure)|jvm_memory_pool_allocated_bytes)_created")),
+            && it.fact()
+                    .name()
+                    .matches("(jmx_config_reload_(success|failure)|jvm_memory_pool_allocated_bytes)_created")),
 
     /**
      * For a counter {@code x}, 0.20 declares the family of {@code x_total} and then serves {@code x}. That series belongs to
