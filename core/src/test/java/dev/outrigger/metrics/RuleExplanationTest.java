@@ -21,8 +21,7 @@ class RuleExplanationTest {
 
     private final RuledMBeans beans = new RuledMBeans();
 
-    @Test
-    void itShowsTheTextTheRuleAndTheSeriesOfEachLeafAndTheRulesThatMatchNothing() throws Exception {
+    private void addEachKindOfLeaf() throws Exception {
         Supplier<Object> throwing = () -> {
             throw new IllegalStateException();
         };
@@ -46,6 +45,11 @@ class RuleExplanationTest {
                 throwing);
         beans.add("m:type=Out", "V", 1);
         beans.add("other:type=O", "Elsewhere", 1);
+    }
+
+    @Test
+    void itShowsTheTextTheRuleAndTheSeriesOfEachLeafAndTheRulesThatMatchNothing() throws Exception {
+        addEachKindOfLeaf();
         JmxSource source = beans.serve(rules(
                         rule("type=(.)><>(bytes_in|debt)", "$2")
                                 .attrNameSnakeCase(true)

@@ -18,6 +18,8 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Route;
+import dev.outrigger.metrics.JmxRule;
+import dev.outrigger.metrics.JmxRules;
 import dev.outrigger.netty.Listener;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.Tls;
@@ -82,10 +84,24 @@ final class LibraryValues {
             entry("OpsSidecarBuilder.runFile", "runFileDirectory"),
             entry("OpsSidecarBuilder.checkExecutor", "executor"),
             entry("OpsSidecarBuilder.clocks", "wallClock"),
+            entry("OpsSidecarBuilder.editRoutes", "routeEditors"),
             entry("Listener.allow", "allowed"),
+            entry("Tls.protocols", "algorithms.protocols"),
+            entry("Tls.cipherSuites", "algorithms.cipherSuites"),
             entry("Tls.trustClients", "trust"),
             entry("Tls.requireClientCertificate", "certificateRequired"),
             entry("Route.Builder.describedBy", "operation"),
+            entry("JmxRule.Builder.label", "labels"),
+            entry("JmxRules.Builder.rule", "rules"),
+            entry("JmxRules.Builder.includeObjectNames", "included"),
+            entry("JmxRules.Builder.excludeObjectNames", "excluded"),
+            entry("JmxRules.Builder.includeObjectNameAttributes", "includedAttributes"),
+            entry("JmxRules.Builder.excludeObjectNameAttributes", "excludedAttributes"),
+            entry("JmxRules.Builder.autoExcludeObjectNameAttributes", "autoExclude"),
+            entry("JmxRules.Builder.lowercaseOutputName", "lowercaseNames"),
+            entry("JmxRules.Builder.lowercaseOutputLabelNames", "lowercaseLabelNames"),
+            entry("JmxRules.Builder.inferCounterTypeFromName", "inferCounters"),
+            entry("JmxRules.Builder.metricCustomizer", "customizers"),
             entry("CheckOptions.nonCritical", "!critical"),
             entry("CheckOptions.interruptAtTimeout", "interrupts"),
             entry("ConnectivityProbe.asRequired", "required"),
@@ -136,6 +152,8 @@ final class LibraryValues {
                         Tls.pem(UNUSED, UNUSED),
                         PeerCredentials.none(),
                         Route.get("/a"),
+                        JmxRule.builder(),
+                        JmxRules.builder(),
                         CheckOptions.readiness(),
                         ConnectivityProbe.of("a", HealthResult::healthy),
                         Keystore.builder(UNUSED, KeystorePassword.fromFile(UNUSED)),
