@@ -12,6 +12,8 @@ import org.slf4j.event.Level;
  * throws what that throws: a probe gets its answer, and a thread does its work, also when nothing can be logged.
  *
  * <p>Arguments become texts on the calling thread, except exceptions. They cannot add a line, since their control characters are replaced.
+ *
+ * <p>An {@linkplain ExpectedFailure expected failure} is logged in one line, and its stack at DEBUG. Any other exception has its stack.
  * Safe for use by any thread.
  */
 public final class Log {
@@ -45,22 +47,22 @@ public final class Log {
         BY_NAME.values().forEach(log -> log.levels.clear());
     }
 
-    /** Logs a message. An exception behind the arguments is logged with its stack. */
+    /** Logs a message, and an exception behind the arguments. */
     public void error(String format, @Nullable Object... arguments) {
         log(Level.ERROR, format, arguments);
     }
 
-    /** Logs a message. An exception behind the arguments is logged with its stack. */
+    /** Logs a message, and an exception behind the arguments. */
     public void warn(String format, @Nullable Object... arguments) {
         log(Level.WARN, format, arguments);
     }
 
-    /** Logs a message. An exception behind the arguments is logged with its stack. */
+    /** Logs a message, and an exception behind the arguments. */
     public void info(String format, @Nullable Object... arguments) {
         log(Level.INFO, format, arguments);
     }
 
-    /** Logs a message. An exception behind the arguments is logged with its stack. */
+    /** Logs a message, and an exception behind the arguments. */
     public void debug(String format, @Nullable Object... arguments) {
         if (isEnabled(Level.DEBUG)) {
             log(Level.DEBUG, format, arguments);

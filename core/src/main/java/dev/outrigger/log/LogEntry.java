@@ -51,7 +51,7 @@ public final class LogEntry {
         return this;
     }
 
-    /** Sets the exception that is logged with its stack. */
+    /** Sets the exception, which is logged as {@link Log} describes. */
     public LogEntry cause(@Nullable Throwable newCause) {
         cause = newCause;
         return this;

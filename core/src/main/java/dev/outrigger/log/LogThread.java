@@ -2,11 +2,13 @@ package dev.outrigger.log;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import org.slf4j.helpers.MessageFormatter;
 
 /**
  * The thread {@code outrigger-log}, and all calls of slf4j. Any of them can block or throw, even the question whether a level is enabled.
@@ -37,16 +39,39 @@ final class LogThread extends Thread {
 
     void write(String name, Level level, String message, LogEntry entry) {
         entry.values().replaceAll(LogText::valueOnOneLine);
+        Throwable cause = entry.cause();
+        Optional<String> line = cause == null ? Optional.empty() : FailureLine.of(message, cause);
+        Throwable stack = cause == null || line.isPresent() ? null : LogText.onOneLine(cause);
         if (HAS_KEY_VALUE_PAIRS) {
-            Throwable cause = entry.cause();
-            Throwable shown = cause == null ? null : LogText.onOneLine(cause);
-            KeyValueLogger.log(logger(name), level, message, entry.keys(), entry.values(), shown);
+            KeyValueLogger.log(logger(name), level, line.orElse(message), entry.keys(), entry.values(), stack);
         } else {
-            write(name, level, "{}", entry.withPairs(message), entry.cause());
+            send(name, level, "{}", entry.withPairs(line.orElse(message)), stack);
+        }
+        if (line.isPresent()) {
+            sendStack(name, cause);
         }
     }
 
-    void write(String name, Level level, String anyFormat, @Nullable Object... arguments) {
+    void write(String name, Level level, String format, @Nullable Object... arguments) {
+        if (level != Level.DEBUG && arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable cause) {
+            Optional<String> line =
+                    FailureLine.of(MessageFormatter.arrayFormat(format, arguments).getMessage(), cause);
+            if (line.isPresent()) {
+                send(name, level, "{}", line.get());
+                sendStack(name, cause);
+                return;
+            }
+        }
+        send(name, level, format, arguments);
+    }
+
+    private void sendStack(String name, @Nullable Throwable expected) {
+        if (isEnabled(name, Level.DEBUG)) {
+            send(name, Level.DEBUG, "This is the stack trace of the failure above.", expected);
+        }
+    }
+
+    private void send(String name, Level level, String anyFormat, @Nullable Object... arguments) {
         String format = LogText.onOneLine(anyFormat);
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = LogText.valueOnOneLine(arguments[i]);

@@ -9,9 +9,12 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -59,6 +62,60 @@ class LogTest {
 
         assertThat(((ThrowableProxy) events.events().get(0).getThrowableProxy()).getThrowable())
                 .isSameAs(failure);
+    }
+
+    @Test
+    void aFailureOfADiskIsOneLineThatNamesTheFile() {
+        log.warn("Cannot read {}.", "the tokens", new UncheckedIOException(new AccessDeniedException("/etc/a\nb")));
+
+        assertThat(events.lines()).containsExactly("WARN Cannot read the tokens. [AccessDeniedException: /etc/a_b]");
+        assertThat(events.events().get(0).getThrowableProxy()).isNull();
+    }
+
+    @Test
+    void anExpectedFailureIsOneLineThatSaysNothingTwice() {
+        Exception failure = new Refusal("The store refuses.", new IllegalStateException("403"));
+
+        log.warn("Job 7 has failed", failure);
+        LogEntry.warn(log).cause(failure).log("Job 7 has failed. The store refuses.");
+
+        assertThat(events.lines())
+                .hasSize(2)
+                .containsOnly("WARN Job 7 has failed. The store refuses. [IllegalStateException: 403]");
+        assertThat(events.events()).allMatch(event -> event.getThrowableProxy() == null);
+    }
+
+    @Test
+    void anIoExceptionThatABugHasCausedKeepsItsStack() {
+        log.warn("failed", new IOException("cannot open", new NullPointerException()));
+
+        assertThat(events.events().get(0).getThrowableProxy()).isNotNull();
+    }
+
+    @Nested
+    class AtDebug {
+
+        @RegisterExtension
+        private final LogCapture verbose = LogCapture.of("outrigger.verbose", Level.DEBUG);
+
+        @Test
+        void theStackOfAnExpectedFailureFollowsItsLine() {
+            Log.of("outrigger.verbose").warn("Cannot write.", new IOException("Broken pipe"));
+
+            assertThat(verbose.lines())
+                    .containsExactly(
+                            "WARN Cannot write. [IOException: Broken pipe]",
+                            "DEBUG This is the stack trace of the failure above.");
+            assertThat(verbose.events().get(1).getThrowableProxy().getMessage()).isEqualTo("Broken pipe");
+        }
+    }
+
+    private static final class Refusal extends Exception implements ExpectedFailure {
+        private static final long serialVersionUID = 1L;
+
+        Refusal(String message, Throwable cause) {
+            super(message, cause);
+        }
     }
 
     @Test

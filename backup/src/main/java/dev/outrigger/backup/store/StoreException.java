@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store;
 
+import dev.outrigger.log.ExpectedFailure;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Thrown when a store fails or refuses a request. This type separates failures of the store from failures of the host's data and of the
  * local disk. Each has a kind, which decides whether a job waits, and a reason that clients may read.
  */
-public class StoreException extends IOException {
+public class StoreException extends IOException implements ExpectedFailure {
 
     private static final long serialVersionUID = 1L;
     private static final String STORE = "the store of backups";
