@@ -27,14 +27,17 @@ import java.util.Set;
 public record MemberProblem(String reason, String message, String action, String link, Optional<Since> since) {
 
     private static final int MAX_PROBLEMS = 5;
-    private static final int MAX_LENGTH = 300;
+    private static final int MAX_NAME_LENGTH = 300;
+
+    /** As long as the message of a check, which thus arrives whole. Older members accept that, and show 300 characters. */
+    private static final int MAX_LENGTH = 1_024;
 
     /** Shortens texts that are too long to be sent every two seconds, and leaves out a link that is too long or a script. */
     public MemberProblem {
-        reason = Excerpt.of(reason, MAX_LENGTH);
+        reason = Excerpt.of(reason, MAX_NAME_LENGTH);
         message = Excerpt.of(message, MAX_LENGTH);
         action = Excerpt.of(action, MAX_LENGTH);
-        link = link.length() > MAX_LENGTH || DetailSanitizer.isScript(link) ? "" : link;
+        link = link.length() > MAX_NAME_LENGTH || DetailSanitizer.isScript(link) ? "" : link;
     }
 
     /** Creates a problem of which it is not known when it began. */

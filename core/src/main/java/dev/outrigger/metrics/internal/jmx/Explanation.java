@@ -12,6 +12,7 @@ import dev.outrigger.metrics.internal.rules.Outcome;
 import dev.outrigger.metrics.internal.rules.Rule;
 import dev.outrigger.metrics.internal.rules.RuleSet;
 import dev.outrigger.metrics.internal.rules.Series;
+import dev.outrigger.text.Excerpt;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -167,7 +168,7 @@ final class Explanation {
     }
 
     private static String shortened(String text) {
-        return text.length() <= MAX_LINE ? text : text.substring(0, MAX_LINE) + "…";
+        return Excerpt.of(text, MAX_LINE);
     }
 
     /** What is shown of one MBean. */
