@@ -1,6 +1,8 @@
 package dev.outrigger.backup.store;
 
 import dev.outrigger.log.ExpectedFailure;
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -18,22 +20,19 @@ public class StoreException extends IOException implements ExpectedFailure {
     private static final long serialVersionUID = 1L;
     private static final String STORE = "the store of backups";
 
+    /** Records of jobs have these words, and earlier releases look for them, in lower case. */
+    private static final String NOT_AVAILABLE = STORE + " is not available";
+
     /** What a failure means for the next attempt. */
     public enum Kind {
         /** The failure can pass by itself, so a job waits. */
-        WAIT("is not available"),
+        WAIT,
         /** Another attempt fails too, until somebody changes a setting or a permission, or frees space. */
-        REFUSED("refuses"),
+        REFUSED,
         /** The store breaks its protocol, or has not kept what was written. */
-        DAMAGED("does not work correctly"),
+        DAMAGED,
         /** An object exists, but somebody must restore it from an archive before it can be read. */
-        ARCHIVED("has archived what is needed");
-
-        private final String words;
-
-        Kind(String words) {
-            this.words = words;
-        }
+        ARCHIVED
     }
 
     private final String subject;
@@ -43,19 +42,24 @@ public class StoreException extends IOException implements ExpectedFailure {
     /**
      * Creates an exception without a cause.
      *
-     * @param reason contains no secret, and no path of the machine but that of the location
+     * @param reason as {@link #reason} returns it
      */
     public StoreException(Kind kind, String reason) {
         this(STORE, kind, reason, reason, null);
     }
 
+    /** Creates an exception whose cause only the log shows. */
+    public StoreException(Kind kind, String reason, @Nullable Throwable cause) {
+        this(STORE, kind, reason, reason, cause);
+    }
+
     /**
-     * Creates an exception whose message, which only the log shows, begins with the place of the failure.
+     * Creates an exception whose message, which only the log shows, begins with the place of the failure unless the reason names it.
      *
      * @param place such as a location; may be a path of the machine
      */
     public StoreException(Kind kind, String reason, Object place, @Nullable Throwable cause) {
-        this(STORE, kind, reason, place + ": " + reason, cause);
+        this(STORE, kind, reason, reason.contains(place.toString()) ? reason : place + ": " + reason, cause);
     }
 
     private StoreException(String subject, Kind kind, String reason, String message, @Nullable Throwable cause) {
@@ -69,19 +73,24 @@ public class StoreException extends IOException implements ExpectedFailure {
         return kind;
     }
 
-    /** Returns why the store failed, without secrets, and with no path of the machine but that of the location. */
+    /**
+     * Returns whole sentences: first one that says what has failed and why, then what to do. They have no secret, and no path of the
+     * machine but that of the location.
+     */
     public String reason() {
         return reason;
     }
 
-    /** Returns kind and reason as one sentence for clients. */
+    /** Returns the {@linkplain #reason reason} for clients. If the failure of the store can pass, a sentence before it says so. */
     public String describe() {
-        return subject + " " + kind.words + ": " + reason;
+        return kind == Kind.WAIT && subject.equals(STORE)
+                ? Sentences.join("For now, " + NOT_AVAILABLE, reason)
+                : Sentences.join(reason);
     }
 
     /** Tells whether the error of a job {@linkplain #describe describes} a failure that can pass. */
     public static boolean describesWait(String error) {
-        return error.contains(STORE + " " + Kind.WAIT.words);
+        return error.contains(NOT_AVAILABLE);
     }
 
     /** Returns whether waiting does not help. */
@@ -138,19 +147,9 @@ public class StoreException extends IOException implements ExpectedFailure {
             interrupted.initCause(e);
             return interrupted;
         }
-        return new StoreException(subject, Kind.WAIT, reasonOf(e), String.valueOf(e.getMessage()), e);
-    }
-
-    /** Does not use the message, which may contain a path or be a text of the host. */
-    private static String reasonOf(IOException e) {
-        if (e instanceof EOFException) {
-            return "a download ended early";
-        }
-        if (e instanceof AccessDeniedException) {
-            return "permission denied; the log has the path";
-        }
-        return e instanceof FileSystemException system && system.getReason() != null
-                ? system.getReason()
-                : e.getClass().getSimpleName() + "; the log has more";
+        String reason = e instanceof EOFException && subject.equals(STORE)
+                ? "A download from the store of backups ended early. If that recurs, check the store, and any proxy in front of it."
+                : IoCause.of(e).explain("Cannot use " + subject);
+        return new StoreException(subject, Kind.WAIT, reason, reason, e);
     }
 }

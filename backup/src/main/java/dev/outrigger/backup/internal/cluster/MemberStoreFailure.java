@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.cluster;
 
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.text.Sentences;
 import java.util.Optional;
 
 /**
@@ -26,8 +27,9 @@ final class MemberStoreFailure {
         if (!isPermanent && !error.startsWith(UNAVAILABLE)) {
             return Optional.empty();
         }
-        String reason =
-                "member " + member.value() + ": " + error.substring((isPermanent ? REFUSED : UNAVAILABLE).length());
+        String reason = Sentences.join(
+                "Member " + member.value() + " cannot use the store",
+                error.substring((isPermanent ? REFUSED : UNAVAILABLE).length()));
         return Optional.of(
                 new StoreException(isPermanent ? StoreException.Kind.REFUSED : StoreException.Kind.WAIT, reason));
     }

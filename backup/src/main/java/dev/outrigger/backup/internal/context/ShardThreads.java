@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.context;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.concurrent.DaemonThreadPool;
-import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -21,7 +20,9 @@ import java.util.concurrent.FutureTask;
  */
 public final class ShardThreads {
 
-    private static final Log LOG = Log.of("outrigger.backup");
+    /** The reason of a job that has met an {@link OutOfMemoryError}. */
+    public static final String NO_MEMORY = "This node has no memory or no thread left for the data of backups."
+            + " Give the process more memory (-Xmx), or raise its limit of threads.";
 
     private final String name;
     private final int count;
@@ -142,8 +143,7 @@ public final class ShardThreads {
             failures.stream().filter(other -> other != first).forEach(first::addSuppressed);
             // The next attempt may have memory, and continues with what is complete.
             if (first instanceof OutOfMemoryError) {
-                LOG.warn("There is no memory, or no thread, for the data of a shard", first);
-                throw new StoreException(Kind.WAIT, "there is no memory for the data of a shard", "this node", first);
+                throw new StoreException(Kind.WAIT, NO_MEMORY, first);
             }
             if (first instanceof Error error) {
                 throw error;

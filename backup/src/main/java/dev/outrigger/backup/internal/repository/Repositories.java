@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.store.Location;
@@ -12,6 +13,7 @@ import dev.outrigger.backup.store.LocationNotAllowedException;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,14 +72,14 @@ public final class Repositories implements BackupRepository.Opener {
         ObjectStore open(Location location) throws IOException;
     }
 
-    /** Returns the error of a job whose store failed. Clients may read it. */
+    /** Returns the error of a job whose store or disk has failed, in whole sentences with the remedy. Clients may read it. */
     public static String describe(IOException failure) {
         if (failure.getCause() instanceof OutOfMemoryError) {
-            return "this node has no memory left for the data of backups";
+            return ShardThreads.NO_MEMORY;
         }
         return failure instanceof StoreException store
                 ? store.describe()
-                : "the store of backups or the disk of this node has failed; the log has the reason";
+                : IoCause.of(failure).explain("Cannot use the store of backups or the disk of this node");
     }
 
     /** Adds a location to the query of a request that a message advises, so that the request works as printed. */
