@@ -72,7 +72,8 @@ import java.util.concurrent.locks.Lock;
  *
  * <p>With a wrapper, a node also watches every open {@code DirectoryTables} of the process that no other node uses yet.
  * So if one process runs several nodes, open the tables and the {@code Backups} of one node before those of the next,
- * and close both when the node stops.
+ * and close both when the node stops. A wrapper must call this object on the thread that calls the wrapper, so that the
+ * node knows which job pauses the host.
  *
  * <p>This class is for single nodes, and each table has one shard. Safe for use by many threads. The host must not call
  * it while it holds a {@linkplain DirectoryTablesBuilder#writeLock lock}.
