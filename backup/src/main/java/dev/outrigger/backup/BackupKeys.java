@@ -27,7 +27,7 @@ record BackupKeys(
             new BackupKeys(Optional.empty(), List.of(), false, false, TypedRecipients.NONE, Optional.empty());
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final String SET_SIGNING_KEY = ". Set backup-signing-key-file, which is signingKeyFile() in code";
+    private static final String SET_SIGNING_KEY = " Set backup-signing-key-file, which is signingKeyFile() in code.";
 
     Recipients recipients() {
         return typedRecipients.usable();
@@ -63,16 +63,17 @@ record BackupKeys(
     void check(List<BackupPolicy> policies) {
         if (signingKey.isEmpty() && !alsoAccepted.isEmpty()) {
             throw new IllegalArgumentException(
-                    "signing key: none (expected: one, since others are accepted beside it)" + SET_SIGNING_KEY);
+                    "Other signing keys are accepted (backup-accept-signing-key-file), but this node has none of"
+                + " its own." + SET_SIGNING_KEY);
         }
         if (recipients().encrypt() && signingKey.isEmpty()) {
-            throw new IllegalArgumentException("signing key: none (expected: one for encrypted backups, "
-                    + "since anybody who knows a recipient can write a file that it decrypts)" + SET_SIGNING_KEY);
+            throw new IllegalArgumentException("Encrypted backups need a signing key, since anybody who knows the public key could forge one." + SET_SIGNING_KEY);
         }
         if (recipients().encrypt() && privateKeys.isEmpty() && policies.stream().anyMatch(BackupKeys::rehearses)) {
             throw new IllegalArgumentException(
-                    "identity: none (expected: one, since a policy schedules test restores of encrypted backups; or no such policy)"
-                            + ". Set backup-identity-file, which is identityFile() in code");
+                    "Test restores of encrypted backups are scheduled, but this node has no private key."
+                + " Set backup-identity-file, which is identityFile() in code."
+                + " If the key must stay off this node, set backup-prove-at=none, and test restores elsewhere.");
         }
         recipients().keys().forEach(BackupKeys::requireUsable);
         typedRecipients.notes().forEach(note -> LOG.warn("{}", note));
@@ -94,9 +95,11 @@ record BackupKeys(
             new Recipients(List.of(recipient)).encrypted(new byte[0]);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "recipient: '" + recipient + "' has a typing error (expected: a right checksum)", e);
+                    "The recipient '" + recipient + "' has a typing error: its checksum is wrong."
+                + " Copy the public key again, as age-keygen -y prints it.", e);
         } catch (IOException e) {
-            throw new IllegalArgumentException("recipient: '" + recipient + "' cannot be used: " + e.getCause(), e);
+            throw new IllegalArgumentException("Cannot encrypt to the recipient '" + recipient + "'. Check that age-keygen has made this key, and that this Java runtime has X25519 and"
+                + " ChaCha20-Poly1305.", e);
         }
     }
 

@@ -72,6 +72,7 @@ import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -319,8 +320,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .statusLine(
                         "backup",
                         new LibraryRegistrar.Line(
-                                () -> metrics.lastBackup(latest.describeFailures())
-                                        + scheduler.report().outlook(),
+                                () -> backupLine(metrics.lastBackup(Optional.empty()) + scheduler.report().outlook()),
                                 scheduler.report()::headline))
                 .statusLine("restore", outlook::line)
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
@@ -366,6 +366,13 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     /** A cleanup records them, and that of the start may have run before the sidecar's settings were known. */
+    /** Failures come last, since they are whole sentences. */
+    private String backupLine(String summary) {
+        return latest.describeFailures()
+                .map(failures -> Sentences.join(summary, failures))
+                .orElse(summary);
+    }
+
     private void recordKeepSettings() {
         try {
             policies.locations().forEach(maintenance::submitGcOnce);

@@ -22,7 +22,7 @@ final class BackupsValidation {
     static void check(BackupsBuilder settings) {
         boolean isMember = settings.placement.isPresent();
         if (settings.roots.isEmpty()) {
-            throw new IllegalArgumentException("root: none (expected: at least one location for backups)");
+            throw new IllegalArgumentException("root: none (expected: at least one location for backups, in backup-roots or in code)");
         }
         settings.roots.forEach(BackupsValidation::requireSupported);
         if (isMember && settings.plans.isEmpty()) {
@@ -47,8 +47,7 @@ final class BackupsValidation {
             if (ScheduledJob.Kind.BACKUP.scheduleIn(policy).isPresent()
                     && !settings.policies.paused()
                     && settings.isOnlyRead(location)) {
-                throw new IllegalArgumentException("policy: '" + location
-                        + "' is only read (expected: no scheduled backups there, or no onlyRead)");
+                throw new IllegalArgumentException("Backups are scheduled at " + location + ", which the host has declared onlyRead. Schedule them at another location, or remove the schedule.");
             }
             requireRoomForJitter(policy);
             settings.policies.retention(location).ifPresent(rule -> warnOfOneSeries(policy, rule));

@@ -111,8 +111,9 @@ final class OperatorPolicy {
         String names = String.join(", ", given);
         if (ofHost.size() > 1) {
             throw new IllegalArgumentException(
-                    names + ": the host has " + ofHost.size()
-                            + " backup policies (expected: only backup-paused and the settings of keys, which apply to all of them)");
+                    "Cannot apply " + names + ": the host has " + ofHost.size()
+                            + " backup policies, and it is not clear which one is meant."
+                + " Remove that from the settings, and change the policy in the host's code.");
         }
         if (location()
                 .filter(named -> roots.stream().noneMatch(root -> root.contains(named)))

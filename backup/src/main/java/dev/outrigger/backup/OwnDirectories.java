@@ -43,7 +43,7 @@ final class OwnDirectories {
         Optional<TableName> table = directory == null ? Optional.empty() : layout.tableAround(directory);
         if (table.isPresent()) {
             throw new IllegalArgumentException(file.name() + " is within table " + table.get()
-                    + ", so a backup would copy it, and a restore remove it (expected: a file outside the tables)");
+                    + ", so a backup would copy it, and a restore remove it. Move the file out of the tables.");
         }
     }
 }

@@ -61,7 +61,7 @@ final class UnusedSettings implements HealthCheck {
         boolean wanted = !TypedValues.is(differing.getOrDefault(Setting.BACKUP_RECIPIENTS_FILE, "none"), "none");
         return wanted && !inEffect.keys().encrypt()
                 ? Optional.of("This node writes no unencrypted backup, since its sidecar was given"
-                        + " backup-recipients-file and its backups have no recipients. " + REMEDY)
+                        + " backup-recipients-file and its backups have no recipients. " + REMEDY + ".")
                 : Optional.empty();
     }
 
@@ -87,8 +87,8 @@ final class UnusedSettings implements HealthCheck {
         if (all.isEmpty()) {
             return HealthResult.healthy();
         }
-        return HealthResult.unhealthy("the backups do not use the values that the sidecar was given for "
-                        + BackupSettings.names(all) + consequences())
+        return HealthResult.unhealthy("The backups do not use the values that the sidecar was given for "
+                        + BackupSettings.names(all) + consequences() + ".")
                 .withAction(REMEDY + ".");
     }
 

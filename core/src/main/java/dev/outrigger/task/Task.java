@@ -58,8 +58,7 @@ public record Task(
                 || attempts < 0
                 || waits < 0
                 || fencingToken < 0) {
-            throw new IllegalArgumentException("task " + id
-                    + ": inconsistent (expected: a lease while it runs, an end in a final state, no negative numbers)");
+            throw new IllegalArgumentException("task " + id + ": its lease or its time of ending does not fit its state, or a number is out of range");
         }
     }
 

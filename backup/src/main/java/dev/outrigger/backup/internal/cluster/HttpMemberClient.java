@@ -27,6 +27,7 @@ import dev.outrigger.log.Log;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -49,7 +50,14 @@ public final class HttpMemberClient implements MemberClient {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final int MAX_ASKED_AT_ONCE = 32;
-    private static final Progress UNKNOWN = new Failed("does not know of it any more");
+    private static final Progress UNKNOWN = new Failed(
+            "It has lost the record of its job. Check that its state directory survives a restart, and"
+                + " repeat the request.");
+
+    private static final Progress CANCELED =
+            new Failed("Its job was canceled on that member. Repeat the request if that was not intended.");
+
+    private static final String SAME_VERSION = "Check that all members run the same version, and repeat the request.";
 
     private final ShardPlacement placement;
     private final Membership cluster;
@@ -102,10 +110,16 @@ public final class HttpMemberClient implements MemberClient {
         if (response.status() == ACCEPTED) {
             return field(response.json(), "job_id");
         }
+        if (response.status() == NOT_FOUND) {
+            throw refused(
+                    member,
+                    "Its sidecar has no route for backups (status 404)."
+                + " Check its address, and that all members have backups installed with the same admin prefix.");
+        }
         if (isFinal(response.status())) {
             throw refused(member, response.error());
         }
-        throw new IOException("member " + member.value() + ": " + response.error());
+        throw new PeerException(response.error());
     }
 
     /** Tells whether a repeated request would get the same response. */
@@ -119,13 +133,15 @@ public final class HttpMemberClient implements MemberClient {
             return shardHandler.submit(request).id().value();
         } catch (RejectedRequestException e) {
             throw refused(self, String.valueOf(e.getMessage()));
-        } catch (TaskRefusedException | TaskStoreException e) {
-            throw new IOException("the request could not be recorded", e);
+        } catch (TaskRefusedException e) {
+            throw new PeerException(String.valueOf(e.getMessage()), e);
+        } catch (TaskStoreException e) {
+            throw new PeerException(IoCause.of(e).explain("It cannot record a job in its state directory"), e);
         }
     }
 
     private static MemberFailedException refused(NodeAddress member, String reason) {
-        return new MemberFailedException("member " + member.value() + ": " + reason);
+        return new MemberFailedException(ShardAssignments.describe(member, reason));
     }
 
     @Override
@@ -141,7 +157,7 @@ public final class HttpMemberClient implements MemberClient {
             return UNKNOWN;
         }
         if (response.status() != OK) {
-            throw new IOException("member " + member.value() + ": " + response.error());
+            throw new PeerException(response.error());
         }
         return progress(response.json(), request);
     }
@@ -149,8 +165,8 @@ public final class HttpMemberClient implements MemberClient {
     private static Progress progress(JsonObject job, ShardBackupRequest request) throws IOException {
         return switch (field(job, "state")) {
             case "completed" -> parseResult(job.optionalObject("result"), request);
-            case "failed" -> new Failed(job.optionalString("last_error").orElse("failed"));
-            case "canceled" -> new Failed("was called off there");
+            case "failed" -> new Failed(job.optionalString("last_error").orElse("Its log has the reason."));
+            case "canceled" -> CANCELED;
             default ->
                 job.optionalObject("progress")
                         .map(progress -> new Running(
@@ -168,7 +184,7 @@ public final class HttpMemberClient implements MemberClient {
             return new Done(ShardBackupResult.parse(
                     result.orElseThrow(() -> new IllegalArgumentException("report: missing")), request));
         } catch (IllegalArgumentException e) {
-            return new Failed(String.valueOf(e.getMessage()));
+            return new Failed("The result of its job cannot be used (" + e.getMessage() + "). " + SAME_VERSION);
         }
     }
 
@@ -259,7 +275,7 @@ public final class HttpMemberClient implements MemberClient {
             return Optional.empty();
         }
         if (response.status() != OK) {
-            throw new IOException("member " + member.value() + ": " + response.error());
+            throw new PeerException(response.error());
         }
         Optional<JsonObject> state = response.json().optionalObject("state");
         return state.isPresent() ? Optional.of(ReplacementState.read(state.get())) : Optional.empty();
@@ -281,9 +297,15 @@ public final class HttpMemberClient implements MemberClient {
         Map<NodeAddress, URI> members = callHost(placement::members);
         URI url = members.get(member);
         if (url == null) {
-            throw new IOException("member " + member.value() + ": the URL of its sidecar is unknown");
+            throw new PeerException(
+                    "The host does not know the address of its sidecar."
+                + " Check that it is still a member of the cluster, and that ShardPlacement.members() names it.");
         }
-        return cluster.peerClient().send(url, adminPrefix + path, body);
+        try {
+            return cluster.peerClient().send(url, adminPrefix + path, body);
+        } catch (IOException e) {
+            throw PeerException.unreachable(url, e);
+        }
     }
 
     @Override
@@ -310,7 +332,7 @@ public final class HttpMemberClient implements MemberClient {
         try {
             return json.string(name);
         } catch (JsonFormatException e) {
-            throw new IOException("the response of the peer is malformed: " + e.getMessage(), e);
+            throw new PeerException("Its answer lacks the field " + name + ". " + PeerException.CHECK_ADDRESS, e);
         }
     }
 

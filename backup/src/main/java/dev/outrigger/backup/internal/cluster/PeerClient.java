@@ -44,17 +44,25 @@ public interface PeerClient {
             try {
                 return JsonReader.object(body, MAX_RESPONSE_BYTES);
             } catch (JsonFormatException e) {
-                throw new IOException("the peer answered " + status + " without a JSON object", e);
+                throw new PeerException(unexplained(), e);
             }
         }
 
         /** Returns the peer's error message, for people, or the status code if there is none. */
         public String error() {
-            try {
-                return Excerpt.of(json().optionalString("error").orElse("answered " + status), MAX_ERROR_CHARS);
-            } catch (IOException | JsonFormatException e) {
-                return "answered " + status;
+            if (status == 401) {
+                return "It does not accept the credentials of the coordinator (status 401)."
+                + " Check that the token in PeerCredentials is one that all members accept for writing.";
             }
+            try {
+                return Excerpt.of(json().optionalString("error").orElseGet(this::unexplained), MAX_ERROR_CHARS);
+            } catch (IOException | JsonFormatException e) {
+                return unexplained();
+            }
+        }
+
+        private String unexplained() {
+            return "The answer with status " + status + " is not that of a sidecar. " + PeerException.CHECK_ADDRESS;
         }
     }
 }

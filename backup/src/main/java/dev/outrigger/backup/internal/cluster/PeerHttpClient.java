@@ -46,7 +46,7 @@ public final class PeerHttpClient implements PeerClient {
             }
             int status = connection.getResponseCode();
             if (status < 0) {
-                throw new IOException("the peer does not speak HTTP");
+                throw new PeerException("It does not answer in HTTP. " + PeerException.CHECK_ADDRESS);
             }
             return new Response(status, read(connection));
         } catch (HttpRetryException e) {
@@ -103,8 +103,8 @@ public final class PeerHttpClient implements PeerClient {
             for (int n = response.read(piece); n >= 0; n = response.read(piece)) {
                 body.write(piece, 0, n);
                 if (body.size() > MAX_RESPONSE_BYTES) {
-                    throw new IOException(
-                            "the response of the peer is too large (expected: <= " + MAX_RESPONSE_BYTES + " bytes)");
+                    throw new PeerException(
+                            "Its answer is larger than " + MAX_RESPONSE_BYTES + " bytes. " + PeerException.CHECK_ADDRESS);
                 }
                 if (System.nanoTime() > deadline) {
                     throw new SocketTimeoutException("the response of the peer takes too long");

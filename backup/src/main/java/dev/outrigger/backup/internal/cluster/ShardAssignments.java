@@ -7,6 +7,8 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Excerpt;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +30,16 @@ final class ShardAssignments {
 
     /** Ends a backup whose members fail again and again. */
     private static final int MAX_FAILURES = 3;
+
+    /** A longer name would push the cause out of an error that is cut. */
+    private static final int MAX_NAME_CHARS = 120;
+
+    private static final String SILENT =
+            "Its sidecar has not answered in time. Check that the member is running and can be reached.";
+
+    private static final String OTHER_FILES = "The files that it has written are missing or different when the coordinator looks for them."
+                + " Check that the location is the same storage on all members: one shared directory, or the"
+                + " same s3-endpoint.";
 
     private static final Duration NOT_LED_RETRY_DELAY = Duration.ofSeconds(1);
 
@@ -70,6 +82,7 @@ final class ShardAssignments {
         private final Instant unassignedSince;
 
         private Optional<String> jobId = Optional.empty();
+        private String whySilent = SILENT;
         private Instant lastResponseAt;
         private Instant lastRenewedAt;
         private MemberClient.Running progress = new MemberClient.Running();
@@ -88,7 +101,7 @@ final class ShardAssignments {
      *
      * @param request of the shards
      * @param result the written shards; empty if the assignment failed
-     * @param reason of the failure, for people
+     * @param reason of the failure, or of the failure that it is if the result is not accepted; for people
      * @param storeFailure if that was the reason
      * @param unassignedSince since when these shards had no leader
      */
@@ -131,8 +144,10 @@ final class ShardAssignments {
         for (Map.Entry<Integer, Instant> entry : unassigned.entrySet()) {
             if (entry.getValue().isBefore(latest) && waitedAt.isBefore(latest)) {
                 throw new MemberFailedException(
-                        "shard " + entry.getKey() + ": nobody who leads it has written it within "
-                                + members.leaderDeadline().toSeconds() + " s");
+                        "Shard " + entry.getKey() + " of table " + table + " has had no leader for "
+                                + members.leaderDeadline().toSeconds()
+                                + " s. Check that the members which keep it are running and agree on a leader."
+                + " Then repeat the request.");
             }
         }
     }
@@ -170,7 +185,7 @@ final class ShardAssignments {
                 control.throwIfStopped();
                 for (EndedAssignment ended : poll()) {
                     if (ended.result().isEmpty()) {
-                        control.log(table + ", shards " + ended.request().shards() + ": " + ended.reason());
+                        control.log(Sentences.join("Shards of table " + table + " have failed", ended.reason()));
                         fail(ended);
                     } else if (work.accept(ended.request(), ended.result().get())) {
                         complete(ended, ended.result().get());
@@ -183,7 +198,7 @@ final class ShardAssignments {
                 waitingMember()
                         .ifPresentOrElse(
                                 member -> control.waiting(
-                                        "the store of backups is unavailable to member " + member.value()),
+                                        "The store of backups is unavailable to member " + member.value() + ". The log of that member has the cause."),
                                 control::resumed);
                 if (!isDone()) {
                     members.pause();
@@ -262,6 +277,7 @@ final class ShardAssignments {
             assignment.lastResponseAt = members.now();
             assignment.lastRenewedAt = assignment.lastResponseAt;
         } catch (IOException e) {
+            assignment.whySilent = whySilent(e);
             LOG.debug(
                     "Member {} did not accept shards {} of {}",
                     assignment.member,
@@ -298,12 +314,17 @@ final class ShardAssignments {
                 }
                 return checkEnded(assignment, progress);
             } catch (IOException e) {
+                assignment.whySilent = whySilent(e);
                 LOG.debug("Member {} did not respond", assignment.member, e);
             }
         }
         return isTimedOut(assignment)
-                ? Optional.of(newEnded(assignment, Optional.empty(), "did not answer"))
+                ? Optional.of(newEnded(assignment, Optional.empty(), assignment.whySilent))
                 : Optional.empty();
+    }
+
+    private static String whySilent(IOException failure) {
+        return failure instanceof PeerException ? String.valueOf(failure.getMessage()) : SILENT;
     }
 
     /**
@@ -326,7 +347,7 @@ final class ShardAssignments {
 
     private static Optional<EndedAssignment> checkEnded(Assignment assignment, MemberClient.Progress progress) {
         if (progress instanceof MemberClient.Done done) {
-            return Optional.of(newEnded(assignment, Optional.of(done.result()), ""));
+            return Optional.of(newEnded(assignment, Optional.of(done.result()), OTHER_FILES));
         }
         if (progress instanceof MemberClient.Running running) {
             assignment.progress = running;
@@ -340,9 +361,15 @@ final class ShardAssignments {
         return new EndedAssignment(
                 assignment.request,
                 result,
-                "member " + assignment.member.value() + ": " + reason,
+                describe(assignment.member, reason),
                 MemberStoreFailure.decode(assignment.member, reason),
                 assignment.unassignedSince);
+    }
+
+    /** Returns the failure of a member as its coordinator reports it. */
+    static String describe(NodeAddress member, String reason) {
+        return Sentences.join(
+                "Member " + Excerpt.of(member.value(), MAX_NAME_CHARS) + " could not do its part", reason);
     }
 
     /** Marks the written shards as done. The shards that the member does not lead become unassigned. */

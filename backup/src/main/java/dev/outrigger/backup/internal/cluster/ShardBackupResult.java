@@ -122,7 +122,7 @@ public record ShardBackupResult(
                 .sorted()
                 .toList()
                 .equals(request.shards().stream().sorted().toList())) {
-            throw new IllegalArgumentException("shards: others than were asked for (expected: each of them once)");
+            throw new IllegalArgumentException("the shards are not those that were requested");
         }
     }
 
@@ -140,7 +140,7 @@ public record ShardBackupResult(
         /** @throws IllegalArgumentException if the values belong to different shards */
         public WrittenShard {
             if (entry.id() != description.id() || !entry.file().name().equals(stored.name())) {
-                throw new IllegalArgumentException("shard: " + description.id() + " (expected: " + entry.id() + ")");
+                throw new IllegalArgumentException("shard " + entry.id() + " has the description or the file of another shard");
             }
         }
     }

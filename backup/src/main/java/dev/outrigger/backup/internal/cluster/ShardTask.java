@@ -5,8 +5,8 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.create.BackupConflictException;
-import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.http.JobTree;
+import dev.outrigger.backup.internal.jobs.JobAttempt;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.SnapshotSpace;
 import dev.outrigger.backup.internal.jobs.TaskControl;
@@ -69,11 +69,10 @@ public final class ShardTask implements TaskHandler {
             throw stopped(e, control, request);
         } catch (TaskFailure e) {
             throw e;
-        } catch (BackupConflictException | RejectedRequestException | TableException e) {
+        } catch (BackupConflictException | RejectedRequestException e) {
             throw TaskFailure.terminal(String.valueOf(e.getMessage()));
         } catch (StoreException | InterruptedIOException e) {
             requireRunning(control, request);
-            LOG.warn("Shards {} of {} were not written", request.shards(), request.table(), e);
             // A full location costs only the table, as on a single node.
             throw TaskFailure.terminal(
                     e instanceof StoreException store && !(e instanceof StoreFullException)
@@ -81,8 +80,7 @@ public final class ShardTask implements TaskHandler {
                             : Repositories.describe(e),
                     e);
         } catch (Exception e) {
-            LOG.warn("Shards {} of {} were not written", request.shards(), request.table(), e);
-            throw TaskFailure.terminal("the shards could not be written; the log of this member has more");
+            throw TaskFailure.terminal(JobAttempt.describe(e, "The work on table " + request.table() + " has failed"), e);
         } finally {
             shardHandler.releaseLease(request);
         }
@@ -139,14 +137,17 @@ public final class ShardTask implements TaskHandler {
             throw stop;
         }
         return TaskFailure.terminal(
-                shardHandler.isLeaseValid(request) ? "the node closes" : "nobody asks for it any more");
+                shardHandler.isLeaseValid(request) ? "This member was shutting down. Repeat the request when it runs again."
+                        : "This member has stopped its work, since it no longer heard from the coordinator."
+                + " Check that the coordinator is running and can reach this member.");
     }
 
     private static TaskResult result(ShardBackupResult result) throws TaskFailure {
         try {
             return TaskResult.of(result::writeTo);
         } catch (RuntimeException e) {
-            throw TaskFailure.terminal("what the host keeps about the table is too large for a backup of many nodes");
+            throw TaskFailure.terminal("The metadata of the table and its shards is too large to be sent to the coordinator."
+                + " The host must return less of it in TableDescription and ShardDescription.");
         }
     }
 }

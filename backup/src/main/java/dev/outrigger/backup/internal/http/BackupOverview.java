@@ -221,11 +221,11 @@ public final class BackupOverview {
 
     private Listing last(Location location) {
         Optional<Answer> last = Optional.ofNullable(lastAnswers.get(location));
-        String instead = last.map(answer -> "its backups are those of " + answer.ageSeconds() + " s ago")
-                .orElse("name the location to wait longer");
+        String instead = last.map(answer -> "The list shows its backups of " + answer.ageSeconds() + " s ago.")
+                .orElse("Name it in the parameter location to wait longer.");
         return new Listing(
                 location,
-                Optional.of("no answer within " + MAX_WAIT_SECONDS + " s; " + instead),
+                Optional.of("The location has not answered within " + MAX_WAIT_SECONDS + " s. " + instead),
                 last.map(Answer::page));
     }
 }

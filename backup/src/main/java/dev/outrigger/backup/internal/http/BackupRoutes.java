@@ -112,7 +112,7 @@ public final class BackupRoutes {
         }
         SavedOutcome outcome = SavedOutcome.of(job);
         if (job.state() == TaskState.FAILED && outcome.isConflict()) {
-            throw Problem.of(409, job.lastError().orElse("backup_id: taken")).asException();
+            throw Problem.of(409, job.lastError().orElse("The id of the backup is taken. Choose another one.")).asException();
         }
         byte[] document = outcome.document().map(text -> text.getBytes(UTF_8)).orElseGet(() -> failed(id, job));
         return Response.json(500, document);
@@ -121,7 +121,7 @@ public final class BackupRoutes {
     /** Returns the document of a backup of which only the job's error is known. */
     private static byte[] failed(BackupId id, Task job) {
         String error =
-                job.state() == TaskState.CANCELED ? "canceled" : job.lastError().orElse("the job has failed");
+                job.state() == TaskState.CANCELED ? "canceled" : job.lastError().orElse("The job has failed.");
         List<TableName> tables = BackupRequest.decode(job.payload()).tables();
         return BackupJson.failed(id, job.id(), tables, error);
     }

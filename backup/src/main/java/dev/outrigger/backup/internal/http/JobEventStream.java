@@ -9,7 +9,6 @@ import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.UnknownTaskException;
 import dev.outrigger.http.EventFeed;
 import dev.outrigger.http.EventSink;
-import dev.outrigger.http.Problem;
 import dev.outrigger.http.ServerSentEvent;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskId;
@@ -36,7 +35,7 @@ record JobEventStream(TaskQueue queue, TaskId id, OptionalLong lastEventId) impl
         try {
             return queue.watch(id, limitBacklog(queue.eventsAfter(id, lastEventId)), new Subscriber(sink));
         } catch (UnknownTaskException e) {
-            throw Problem.notFound("No such job").asException();
+            throw JobRoutes.UNKNOWN.asException();
         }
     }
 

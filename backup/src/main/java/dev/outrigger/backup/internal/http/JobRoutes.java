@@ -14,9 +14,11 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.text.IoCause;
 import dev.outrigger.text.TypedValues;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +48,10 @@ public final class JobRoutes {
     static final int MAX_LIMIT = 1_000;
     private static final Pattern EVENT_ID = Pattern.compile("[0-9]{1,18}");
 
-    private static final Problem UNKNOWN = Problem.notFound("No such job");
+    private static final Log LOG = Log.of("outrigger.task");
+
+    static final Problem UNKNOWN = Problem.notFound("This node has no job with this id. Check the id, and ask the node that has accepted the job."
+                + " The records of old jobs are removed.");
     private static final Problem BAD_CURSOR =
             Problem.badRequest("Query parameter cursor: expected what an answer gave as next");
     private static final Problem BAD_STATE =
@@ -168,13 +173,18 @@ public final class JobRoutes {
             } catch (TaskRefusedException e) {
                 throw ErrorMapping.answer(e);
             } catch (TaskStoreException e) {
-                throw switch (e.reason()) {
-                    case CLOSED -> ErrorMapping.CLOSED.asException();
-                    case LOCKED, UNREADABLE, NOT_WRITTEN, FULL ->
-                        e; // 500: the log has the details, and a retry may not help.
-                };
+                throw answer(e, request);
             }
         };
+    }
+
+    private static RuntimeException answer(TaskStoreException e, Request request) {
+        if (e.reason() == TaskStoreException.Reason.CLOSED) {
+            return ErrorMapping.CLOSED.asException();
+        }
+        LOG.warn("Request {} has not changed its job", request.requestId(), e);
+        return Problem.of(500, IoCause.of(e).explain("Cannot record the change in the node's state directory"))
+                .asException();
     }
 
     private static TaskId pathId(Request request) {

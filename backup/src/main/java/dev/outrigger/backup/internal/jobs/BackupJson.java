@@ -92,7 +92,7 @@ public final class BackupJson {
     private static List<String> first(List<String> warnings) {
         List<String> first = new ArrayList<>(warnings.subList(0, Math.min(MAX_WARNINGS, warnings.size())));
         if (first.size() < warnings.size()) {
-            first.add("the log has " + (warnings.size() - first.size()) + " more");
+            first.add("The log has " + (warnings.size() - first.size()) + " more warnings.");
         }
         return first;
     }

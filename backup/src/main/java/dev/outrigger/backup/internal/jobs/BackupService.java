@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -53,14 +54,15 @@ public final class BackupService {
             requireOutsideTables(location);
             services.repositories().capabilities(repository);
             if (isSubmitted(id, location)) {
-                throw conflict(id, "that is not being written", "wait for its job");
+                throw conflict(id, "is being written by a job of this node. Wait for that job, or choose another id.");
             }
-            unused = unused(id, repository);
+            unused = unused(id, location, repository);
         }
         byte[] request = request(unused, location, tables, rule);
         if (request.length > TaskRequest.MAX_PAYLOAD_BYTES) {
             throw new RejectedRequestException(
-                    Reason.MALFORMED, "table_names: " + tables.size() + " (expected: fewer, or all by naming none)");
+                    Reason.MALFORMED, "The " + tables.size() + " names in table_names are too long for one job."
+                + " Name fewer tables, or leave out table_names to back up all.");
         }
         requireTables(tables);
         return enqueue(request);
@@ -99,8 +101,9 @@ public final class BackupService {
         if (table.isPresent()) {
             throw new RejectedRequestException(
                     Reason.CONFLICT,
-                    "location: '" + location + "' is within table " + table.get()
-                            + ", which a restore would replace (expected: one outside the tables, or a root of its own)");
+                    "The location " + location + " is within table " + table.get()
+                            + ", so a restore of that table would remove the backups."
+                + " Choose a location outside the tables, or make this one a root of its own in backup-roots.");
         }
     }
 
@@ -123,7 +126,7 @@ public final class BackupService {
     }
 
     /** Returns the id under which a new backup is stored. It differs from the client's if an earlier backup with that id was deleted. */
-    private BackupId unused(BackupId clientId, BackupRepository repository)
+    private BackupId unused(BackupId clientId, Location location, BackupRepository repository)
             throws IOException, RejectedRequestException {
         StoredManifests manifests = repository.manifests();
         BackupId last = manifests.latest(clientId);
@@ -131,26 +134,28 @@ public final class BackupService {
             Optional<Manifest> decided = manifests.read(last);
             if (decided.isEmpty()) {
                 if (repository.locks().isLocked(last)) {
+                    String delete = services.backup().request("DELETE", "/backups/" + clientId) + "?unfinished=true";
                     throw conflict(
                             clientId,
-                            "that is not being written",
-                            "if its node is gone, delete it with unfinished=true");
+                            "is being written, or was left unfinished. Choose another id. If the node that wrote it is gone, "
+                                    + Repositories.withLocation(delete, location) + " frees the id.");
                 }
                 return last;
             }
-            if (decided.get().status().isBackup() || last.use() == BackupId.MAX_USES) {
-                throw conflict(clientId, "that is not there", "delete that backup first");
+            if (decided.get().status().isBackup()) {
+                throw conflict(clientId, "exists already at this location. Choose another id.");
+            }
+            if (last.use() == BackupId.MAX_USES) {
+                throw conflict(clientId, "is gone, but its id has been used too often. Choose another id.");
             }
             return last.withUse(last.use() + 1);
         } catch (BadManifestException e) {
-            throw conflict(clientId, "that is not there: its manifest is unreadable", "delete that backup first");
+            throw conflict(clientId, "exists already at this location, with an unreadable manifest. Choose another id.");
         }
     }
 
-    private static RejectedRequestException conflict(BackupId id, String expected, String otherRemedy) {
-        return new RejectedRequestException(
-                Reason.CONFLICT,
-                "backup_id: '" + id + "' (expected: one " + expected + "). Choose another id, or " + otherRemedy);
+    private static RejectedRequestException conflict(BackupId id, String stateAndRemedy) {
+        return new RejectedRequestException(Reason.CONFLICT, "Backup '" + id + "' " + stateAndRemedy);
     }
 
     /** Tells whether this node has a pending or running job for the backup. Such a job may not have locked the id yet. */

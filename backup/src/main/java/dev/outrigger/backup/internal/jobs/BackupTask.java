@@ -21,6 +21,7 @@ import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -79,7 +80,7 @@ public final class BackupTask extends JobAttempt {
         BackupOutcome outcome = new RestoreSpace(services, control.task().id()).addWarning(write(snapshots));
         String document = new String(BackupJson.outcome(outcome, control.task().id(), snapshots.readBytes()), UTF_8);
         if (outcome.outcome() == JobOutcome.FAILED) {
-            throw failed(SavedOutcome.ended(document), outcome.failure());
+            throw failed(SavedOutcome.ended(document), describeFailure(outcome));
         }
         LOG.info(
                 "Backup {} at {} has ended: {}",
@@ -138,6 +139,14 @@ public final class BackupTask extends JobAttempt {
                 services.repositories().capabilities(repository),
                 control.task().id().value(),
                 control);
+    }
+
+    /** Adds the error of the first table, since alerts and the list of jobs show only the error of the job. */
+    private static String describeFailure(BackupOutcome outcome) {
+        return outcome.tables().stream()
+                .flatMap(table -> table.error().stream().map(error -> Sentences.join(outcome.failure(), "The first that failed is " + table.name(), error)))
+                .findFirst()
+                .orElse(outcome.failure());
     }
 
     private TaskFailure failed(String saved, String reason) {

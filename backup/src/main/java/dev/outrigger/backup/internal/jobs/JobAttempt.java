@@ -2,12 +2,14 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.restore.UnknownTableStateException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -61,7 +63,7 @@ public abstract class JobAttempt {
             return attemptOrCleanUp();
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.RESTORING) {
-                throw TaskFailure.waiting("a restore has priority; this job begins again after it", e);
+                throw TaskFailure.waiting("A restore has priority. This job begins again by itself after it.", e);
             }
             throw e;
         } catch (RejectedRequestException e) {
@@ -132,8 +134,30 @@ public abstract class JobAttempt {
 
     /** Returns the error of a job whose host, store or disk failed. Clients may read it. */
     static String describe(IOException failure) {
-        return failure instanceof UnknownTableStateException || failure instanceof MissingKeyException
-                ? String.valueOf(failure.getMessage())
-                : Repositories.describe(failure);
+        return hasMessageForClients(failure) ? String.valueOf(failure.getMessage()) : Repositories.describe(failure);
+    }
+
+    /**
+     * Returns the cause of any failure and its remedy, for clients. The caller logs the failure.
+     *
+     * @param what has failed, for a failure that does not say so itself
+     */
+    public static String describe(Throwable failure, String what) {
+        if (failure instanceof IOException io && (io instanceof StoreException || hasMessageForClients(io))) {
+            return describe(io);
+        }
+        if (failure instanceof OutOfMemoryError) {
+            return what + ": the node has no memory left. Give its Java process more memory.";
+        }
+        IoCause cause = IoCause.of(failure);
+        return cause == IoCause.UNKNOWN
+                ? what + " because of an unexpected error. Look it up in the log of that node."
+                : cause.explain(what);
+    }
+
+    private static boolean hasMessageForClients(IOException failure) {
+        return failure instanceof TableException
+                || failure instanceof UnknownTableStateException
+                || failure instanceof MissingKeyException;
     }
 }

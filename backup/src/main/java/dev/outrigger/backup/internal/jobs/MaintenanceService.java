@@ -124,22 +124,23 @@ public final class MaintenanceService {
             }
             BackupMarker found = named.orElseThrow(() -> new RejectedRequestException(
                     Reason.NOT_FOUND,
-                    "restore: '" + restore + "' (expected: one that uses the backup). "
+                    "No restore with the id '" + restore + "' uses backup '" + id.clientId() + "'. "
                             + Repositories.withLocation(
                                     services.backup().request("GET", "/backups/" + id.clientId()), location)
-                            + " lists them"));
+                            + " lists those that do."));
             if (found.jobId()
                     .filter(job -> writerState(job) == WriterState.RUNNING)
                     .isPresent()) {
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
-                        "restore: '" + restore + "' (expected: one that no job runs; cancel the job instead)");
+                        "Restore '" + restore + "' is still running, and needs the backup. Wait for its job "
+                                + found.jobId().orElseThrow() + ", or cancel that job.");
             }
             if (restores.isPlanned(restore)) { // Its job may have ended while a member still needs the backup.
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
-                        "restore: '" + restore
-                                + "' (expected: one without a plan). Start the members that have not finished it, or remove them");
+                        "Restore '" + restore + "' may still need the backup: a member has not finished it, or its plan cannot be read now."
+                + " Start the members that are down, or remove them from the cluster, and try again.");
             }
             markers.remove(found.name());
         }
@@ -201,8 +202,8 @@ public final class MaintenanceService {
             if (!own && selection.writer().equals(services.backup().writer())) {
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
-                        "writer: '" + selection.writer()
-                                + "' is that of this node (expected: another one, or own=true)");
+                        "Nothing is deleted, since '" + selection.writer() + "' is the writer name of this node's own backups. Check the parameter writer."
+                + " Add own=true only if this node's backups are to be deleted for good.");
             }
             BackupSelection existing = selection.withEnd(repository.index().next(selection.writer()));
             return submit(GcTask.TYPE, new Selected(location, existing, dryRun));

@@ -111,7 +111,8 @@ public final class RehearsalTask extends MaintenanceTask {
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.RESTORING && !control.mayWait() && !control.isCanceled()) {
                 throw new RejectedRequestException(
-                        Reason.CONFLICT, "restores had priority for too long; repeat the test restore after them");
+                        Reason.CONFLICT, "The test restore has waited too long for real restores, which have priority."
+                + " Repeat it when they have ended.");
             }
             throw e;
         }
@@ -121,10 +122,8 @@ public final class RehearsalTask extends MaintenanceTask {
     protected Optional<TaskResult> cleanUp(Throwable failure) {
         if (proving.isPresent() && (failure instanceof RejectedRequestException || !control.isCanceled())) {
             services.metrics().recordFailedRehearsal();
-            LOG.warn(
-                    "The test restore of backup {} failed. The node and its tables are not affected: {}",
-                    proving.get(),
-                    failure.getMessage());
+            // The queue logs the reason.
+            LOG.info("The test restore of backup {} failed. The node and its tables are not affected", proving.get());
         }
         return Optional.empty();
     }
@@ -253,7 +252,8 @@ public final class RehearsalTask extends MaintenanceTask {
         if (!result.isFine()) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
-                    "the backup is damaged: " + result.missing() + " files missing, " + result.corrupt() + " corrupt");
+                    "Backup '" + backup.id().clientId() + "' is damaged: " + result.missing() + " of its files are missing, and "
+                            + result.corrupt() + " are corrupt. Make a new backup, and find out what has changed the files in the store.");
         }
         return result(backup, BY_READING, 0);
     }

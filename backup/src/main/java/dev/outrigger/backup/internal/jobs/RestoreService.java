@@ -44,7 +44,7 @@ public final class RestoreService {
         /** Stores a plan, and returns the job that runs or follows it. */
         Task submit(RestorePlan plan) throws IOException, RejectedRequestException;
 
-        /** Returns the members that a restore would wait for, and why, for people; empty if there are none. */
+        /** Says in sentences which members a restore would wait for, and why; empty if there are none. */
         default Optional<String> whyWait(RestorePlan plan) throws IOException {
             return Optional.empty();
         }
@@ -99,7 +99,7 @@ public final class RestoreService {
             RestorePreview preview = planner.preview(stored, plan);
             Optional<String> wait = coordinator.whyWait(plan);
             List<String> warnings = new ArrayList<>(planner.warnings(plan));
-            wait.ifPresent(members -> warnings.add("The restore would wait for " + members + "."));
+            wait.ifPresent(warnings::add);
             Optional<Duration> estimate = wait.isPresent()
                     ? Optional.empty()
                     : services.metrics().at(request.location()).estimateRestore(preview.restoredBytes());

@@ -16,6 +16,7 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -110,13 +111,29 @@ public abstract class RestoreTask extends JobAttempt {
     /** A job ends as canceled only if it has changed no table. If the cancellation is too late for one, the job has a result. */
     @Override
     protected Optional<TaskResult> cleanUp(Throwable failure) throws IOException, TaskFailure {
-        boolean canceled = control.isCanceled();
-        if (!(failure instanceof JobStoppedException)) {
-            LOG.warn(
-                    canceled ? "Restore {} failed after it was canceled" : "Restore {} failed in its last attempt",
-                    restore,
-                    failure);
+        boolean mustLog = !(failure instanceof JobStoppedException);
+        try {
+            return settle(failure);
+        } catch (TaskFailure e) {
+            if (!mustLog || e.getCause() != null) {
+                throw e;
+            }
+            mustLog = false; // The queue logs a failed job, with its cause.
+            throw TaskFailure.terminal(String.valueOf(e.getMessage()), failure);
+        } finally {
+            if (mustLog) {
+                LOG.warn(
+                        control.isCanceled()
+                                ? "Restore {} failed after it was canceled"
+                                : "Restore {} failed in its last attempt",
+                        restore,
+                        failure);
+            }
         }
+    }
+
+    private Optional<TaskResult> settle(Throwable failure) throws IOException, TaskFailure {
+        boolean canceled = control.isCanceled();
         try {
             Optional<RestorePlan> plan = abort(canceled ? "canceled" : reason(failure));
             if (plan.isEmpty()) {
@@ -138,11 +155,12 @@ public abstract class RestoreTask extends JobAttempt {
 
     /** Returns the failure of a canceled restore that cannot be settled. The queue would end it as canceled. */
     protected static TaskFailure canceledTooLate(String reason, Throwable cause) {
-        return TaskFailure.terminal("canceled, but tables may be restored: " + reason, cause);
+        return TaskFailure.terminal(
+                Sentences.join("The restore could not be canceled cleanly, so tables may still be restored", reason), cause);
     }
 
     private static String reason(Throwable failure) {
-        return failure instanceof IOException io ? describe(io) : "it could not be done; the log has more";
+        return failure instanceof IOException io ? describe(io) : describe(failure, "The restore has failed");
     }
 
     /**
@@ -156,18 +174,21 @@ public abstract class RestoreTask extends JobAttempt {
         return result(SavedOutcome.of(control.task())
                 .document()
                 .orElseThrow(() -> TaskFailure.terminal(
-                        "the plan of this restore is gone, or cannot be read; request the restore again")));
+                        "The record of this restore's progress is gone or unreadable, so the job cannot continue."
+                + " Check the tables, and request the restore again.")));
     }
 
     private static TaskResult result(String document) throws TaskFailure {
         TaskResult result = new TaskResult(Optional.of(document));
         JsonObject outcome = result.object().orElseThrow();
         if (outcome.string("status").equals(JobOutcome.FAILED.label())) {
-            throw TaskFailure.terminal("no table could be brought back: "
-                    + outcome.objects("tables").stream()
+            throw TaskFailure.terminal(Sentences.join(
+                    "No table was restored",
+                    outcome.objects("tables").stream()
                             .flatMap(table -> table.optionalString("error").stream())
                             .findFirst()
-                            .orElse(""));
+                            .map(error -> error.equals("canceled") ? "The restore was canceled" : error)
+                            .orElse("")));
         }
         return result;
     }

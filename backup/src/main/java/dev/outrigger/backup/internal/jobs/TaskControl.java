@@ -16,6 +16,7 @@ import dev.outrigger.task.TaskLeaseLostException;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskStopException;
 import dev.outrigger.text.Excerpt;
+import dev.outrigger.text.Sentences;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -119,8 +120,8 @@ public final class TaskControl implements JobControl {
             LogEntry.warn(LOG)
                     .with("task", task().id())
                     .with("type", task().type())
-                    .log("Job " + task().id() + " waits, and then continues where it is: " + reason);
-            unlessStopped(() -> log("waits, and then continues where it is: " + reason));
+                    .log(Sentences.join("Job " + task().id() + " waits, and then continues where it is", reason));
+            unlessStopped(() -> log(Sentences.join("The job waits, and then continues where it is", reason)));
         }
     }
 

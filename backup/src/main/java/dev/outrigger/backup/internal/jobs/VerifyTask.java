@@ -10,6 +10,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ public final class VerifyTask extends MaintenanceTask {
                 .files()
                 .keyFault()
                 .ifPresent(fault -> json.strings(
-                        "warnings", List.of("nothing was decrypted, since the private keys are unusable: " + fault)));
+                        "warnings", List.of(Sentences.join("Nothing was decrypted, since the private keys are unusable", fault))));
     }
 
     private void record(BackupVerifier.Verified verified) {

@@ -24,6 +24,7 @@ import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -46,6 +47,9 @@ import java.util.random.RandomGenerator;
 public class BackupScheduler implements TaskHandler {
 
     public static final String TYPE = "schedule";
+
+    private static final String IF_LATE = "The node was down or busy, and runs the job at its next planned time."
+                + " To allow a later start, raise backup-latest-delay.";
 
     private static final Log LOG = Log.of("outrigger.backup");
     /** Clocks differ by less than this without being wrong: those of a cluster's members, or the wall clock and the monotonic one. */
@@ -138,11 +142,12 @@ public class BackupScheduler implements TaskHandler {
     @Override
     public final TaskResult run(TaskContext context) throws TaskFailure {
         PlannedRun run = PlannedRun.of(context.task())
-                .orElseThrow(() -> TaskFailure.terminal("this kind of scheduled job is unknown"));
+                .orElseThrow(() -> TaskFailure.terminal("This version does not know this kind of scheduled job, which another version has planned."
+                + " The node plans its own jobs, so there is nothing to do."));
         ScheduledJob job = run.job();
         Optional<JobTimetable> timing = timing(job);
         if (policies.paused() && EndedBackup.isRetriedRun(context.task())) {
-            throw TaskFailure.terminal(policies.describePause());
+            throw TaskFailure.terminal("The job was not run, since " + policies.describePause() + ". Retry it after the pause.");
         }
         if (timing.isEmpty()) {
             return TaskResult.none(); // The policy was removed or paused.
@@ -179,14 +184,15 @@ public class BackupScheduler implements TaskHandler {
             if (!context.mayWait()) {
                 recordFailure(run.job(), now);
             }
-            throw TaskFailure.waiting("the plan store of the cluster does not answer", e);
+            throw TaskFailure.waiting("The scheduled job cannot begin, since the cluster's shared state (PlanStore) does not answer."
+                + " Check that a majority of the members is running and can reach each other.", e);
         } finally {
             planner.planAfter(run.job(), timing, ofAnother.orElse(planned));
         }
 
         if (ofAnother.isEmpty() && late.isPresent() && !hasSubmitted(run.job(), schedule, planned)) {
             recordFailure(run.job(), now);
-            throw TaskFailure.terminal(late.get());
+            throw TaskFailure.terminal(Sentences.join(late.get(), IF_LATE));
         }
         return ofAnother.isEmpty() && late.isEmpty();
     }
@@ -251,7 +257,7 @@ public class BackupScheduler implements TaskHandler {
         // A job that waits until a later planned time serves that one, whose own run is skipped.
         Instant now = clock.instant();
         return timing.whyLate(timing.schedule().latest(run.planned(), now), now)
-                .map(reason -> reason + backup.lastError().map(": "::concat).orElse(""));
+                .map(reason -> Sentences.join(reason, backup.lastError().orElse(IF_LATE)));
     }
 
     private void submitBackup(TaskContext context, Location location) {

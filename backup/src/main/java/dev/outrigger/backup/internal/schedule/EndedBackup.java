@@ -15,6 +15,7 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.text.Sentences;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -149,9 +150,11 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
                         .toList();
         return failed.stream()
                 .findFirst()
-                .map(table -> "table " + table.string("name") + ": "
-                        + table.optionalString("error").orElse(table.string("status"))
-                        + (failed.size() > 1 ? " (and " + (failed.size() - 1) + " more)" : ""));
+                .map(table -> Sentences.join(
+                        "Table " + table.string("name")
+                                + (failed.size() > 1 ? " and " + (failed.size() - 1) + " more were" : " was")
+                                + " not backed up",
+                        table.optionalString("error").orElse("")));
     }
 
     static EndedBackup read(JsonObject json) {
@@ -183,11 +186,11 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
 
     /** Returns what became of the backup, such as {@code failed: …}. */
     public String outcome() {
-        return kind.words + (error.isEmpty() ? "" : ": " + error);
+        return Sentences.join(kind.words, error);
     }
 
     /** Returns a sentence with time, location and outcome. */
     String describe() {
-        return "the backup of " + at.truncatedTo(ChronoUnit.SECONDS) + " to " + location + " " + outcome();
+        return "The backup of " + at.truncatedTo(ChronoUnit.SECONDS) + " to " + location + " " + outcome();
     }
 }

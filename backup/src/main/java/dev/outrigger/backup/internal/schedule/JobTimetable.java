@@ -56,7 +56,7 @@ record JobTimetable(Schedule schedule, Duration jitter, Optional<Duration> lates
     Optional<String> whyLate(Instant planned, Instant now) {
         return latestDelay
                 .filter(limit -> Duration.between(planned, now).compareTo(limit) > 0)
-                .map(limit -> "the job planned for " + local(planned)
+                .map(limit -> "The job planned for " + local(planned)
                         + " is left out, since it could not begin within the latest delay of "
                         + DurationText.of(limit));
     }

@@ -179,7 +179,7 @@ public final class LatestBackups {
 
     /** Describes the failures for people; empty if there are none. */
     public Optional<String> describeFailures() {
-        return Optional.of(failures().stream().map(EndedBackup::describe).collect(joining("; ")))
+        return Optional.of(failures().stream().map(EndedBackup::describe).collect(joining(" ")))
                 .filter(text -> !text.isEmpty());
     }
 
@@ -190,8 +190,8 @@ public final class LatestBackups {
                         failures -> HealthResult.unhealthy(failures)
                                 .withAction(
                                         policies.paused()
-                                                ? "Repair the cause. When the node has its data, end the pause and back up all tables"
-                                                : "Repair the cause. Then back up all tables to that location, or wait for the next scheduled backup"))
+                                                ? "Repair the cause. When the node has its data, end the pause and back up all tables."
+                                                : "Repair the cause. Then back up all tables to that location, or wait for the next scheduled backup."))
                 .orElse(HealthResult.healthy());
     }
 

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.task.TaskStoreException.Reason;
 import dev.outrigger.backup.store.file.DiskErrors;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,14 +41,14 @@ public final class FileTaskStore implements TaskStore {
         } catch (DocumentStore.LockedException e) {
             throw new TaskStoreException(Reason.LOCKED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new TaskStoreException(Reason.UNREADABLE, "task store " + directory + ": cannot be opened", e);
+            throw new TaskStoreException(Reason.UNREADABLE, IoCause.of(e).explain("Cannot open the records of jobs in " + directory), e);
         }
     }
 
     private static Task decode(String id, byte[] content) {
         Task task = TaskCodec.decode(content);
         if (!task.id().value().equals(id)) {
-            throw new IllegalArgumentException("task record: another id (expected: the file's name)");
+            throw new IllegalArgumentException("task record: its id is not the name of its file");
         }
         return task;
     }
@@ -82,7 +83,10 @@ public final class FileTaskStore implements TaskStore {
         try {
             return access.run();
         } catch (IOException e) {
-            throw new TaskStoreException(reasonOf(e, reason), "task store: " + e.getMessage(), e);
+            String message = tasks.isClosed()
+                    ? TaskQueue.CLOSED
+                    : IoCause.of(e).explain("Cannot use the records of jobs in " + directory);
+            throw new TaskStoreException(reasonOf(e, reason), message, e);
         }
     }
 

@@ -94,7 +94,7 @@ public final class TaskCodec {
         try {
             JsonObject json = JsonReader.object(utf8, MAX_BYTES, RAW_FIELDS);
             if (json.longValue("format_version") != FORMAT_VERSION) {
-                throw new IllegalArgumentException("task record: unknown format (expected: " + FORMAT_VERSION + ")");
+                throw new IllegalArgumentException("task record: this version reads only format " + FORMAT_VERSION);
             }
             return taskBuilder(json).build();
         } catch (JsonFormatException e) {

@@ -7,7 +7,7 @@ public final class TaskConflictException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    TaskConflictException(TaskState state, String expected) {
-        super("state: " + state.label() + " (expected: " + expected + ")");
+    TaskConflictException(TaskState state, String rule) {
+        super("The state of the job is " + state.label() + ". " + rule);
     }
 }

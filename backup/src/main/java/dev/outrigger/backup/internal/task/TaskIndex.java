@@ -104,7 +104,7 @@ final class TaskIndex {
      */
     synchronized void add(Task task) {
         if (!put(task)) {
-            throw new IllegalStateException(task + ": exists (expected: a new id)");
+            throw new IllegalStateException("A job with the id " + task.id() + " exists already.");
         }
     }
 

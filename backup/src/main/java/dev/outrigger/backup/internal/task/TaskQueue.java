@@ -49,6 +49,8 @@ import java.util.stream.Stream;
  */
 public final class TaskQueue implements AutoCloseable {
 
+    static final String CLOSED = "The backups of this node are closed, so it runs no more jobs until it starts again.";
+
     private static final Log LOG = Log.of("outrigger.task");
     private static final Duration RUNNING_INTERVAL = Duration.ofMillis(500);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -126,7 +128,7 @@ public final class TaskQueue implements AutoCloseable {
      */
     public void start() {
         if (closed.get() || !started.compareAndSet(false, true)) {
-            throw new IllegalStateException("task queue: started or closed (expected: new)");
+            throw new IllegalStateException("The queue of jobs has been started or closed already. Start it only once.");
         }
         if (!manualTicks) {
             timer.start();
@@ -152,11 +154,11 @@ public final class TaskQueue implements AutoCloseable {
 
     private void requireCapacity() {
         if (closed.get()) {
-            throw new TaskRefusedException(Reason.CLOSED, "task queue: closed (expected: open)");
+            throw new TaskRefusedException(Reason.CLOSED, CLOSED);
         }
         if (index.counts().getOrDefault(TaskState.PENDING, 0) >= maxPending) {
             throw new TaskRefusedException(
-                    Reason.FULL, "pending jobs: " + maxPending + " (expected: fewer, before another)");
+                    Reason.FULL, "The node takes no further job, since " + maxPending + " are pending. Try again when some have ended.");
         }
     }
 
@@ -210,7 +212,7 @@ public final class TaskQueue implements AutoCloseable {
                         ? Optional.empty()
                         : Optional.of(TaskTransitions.cancelRequested(current, now));
             case CANCELED -> Optional.empty();
-            case COMPLETED, FAILED -> throw new TaskConflictException(current.state(), "pending or running");
+            case COMPLETED, FAILED -> throw new TaskConflictException(current.state(), "It has ended, so there is nothing to cancel.");
         });
         workers.cancel(id);
         timer.wake();
@@ -242,7 +244,7 @@ public final class TaskQueue implements AutoCloseable {
                         yield Optional.of(TaskTransitions.retried(current, savedOnRetry.apply(current), now));
                     }
                     case PENDING, RUNNING, COMPLETED ->
-                        throw new TaskConflictException(current.state(), "failed or canceled");
+                        throw new TaskConflictException(current.state(), "Only a job that has failed or was canceled can be retried.");
                 })
                 .orElseThrow();
         timer.wake();
@@ -364,7 +366,7 @@ public final class TaskQueue implements AutoCloseable {
         @Override
         public void onEnd() {
             future.completeExceptionally(
-                    new TaskRefusedException(Reason.CLOSED, "task queue: closed (expected: open)"));
+                    new TaskRefusedException(Reason.CLOSED, CLOSED));
         }
     }
 }

@@ -1,7 +1,9 @@
 package dev.outrigger.backup.internal.task;
 
+import dev.outrigger.log.ExpectedFailure;
+
 /** The queue does not accept a task now. */
-public final class TaskRefusedException extends IllegalStateException {
+public final class TaskRefusedException extends IllegalStateException implements ExpectedFailure {
 
     private static final long serialVersionUID = 1L;
 

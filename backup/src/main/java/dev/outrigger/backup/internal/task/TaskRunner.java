@@ -4,13 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.text.Sentences;
 import java.time.Instant;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Runs handlers and returns the outcome. No exception of a handler gets past this class. */
 final class TaskRunner {
@@ -18,9 +22,11 @@ final class TaskRunner {
     private static final Log LOG = Log.of("outrigger.task");
 
     /** Shown instead of the message of an unexpected exception, which may contain class names, paths or secrets. */
-    private static final String UNEXPECTED = "Failed unexpectedly; the log has the reason under this id";
+    private static final String UNEXPECTED = "The job has failed with an unexpected error. Search the log of this node for the id of the job.";
 
-    private static final String NO_MEMORY = "This node has no memory left";
+    private static final String NO_MEMORY = "This node has no memory left. Give its Java process more memory, or lower backup-parallel-shards.";
+
+    private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=\\.) ");
 
     /** A task that waits is logged about once an hour. */
     private static final int LOGGED_WAITS = 12;
@@ -57,7 +63,7 @@ final class TaskRunner {
                     ? outcomeWithoutMemory(attempt, e)
                     : outcomeOfException(attempt, e, UNEXPECTED);
         } catch (Throwable e) { // Any other Error is probably permanent, and must not end the worker thread.
-            log(attempt, e);
+            log(attempt, e, false);
             return (task, now) -> TaskTransitions.failed(task, UNEXPECTED, now);
         }
     }
@@ -82,7 +88,7 @@ final class TaskRunner {
         if (failure.kind() == TaskFailure.Kind.WAITING && attempt.mayWait()) {
             return outcomeOfWait(attempt, error, String.valueOf(failure.getCause()));
         }
-        log(attempt, failure);
+        log(attempt, failure, false);
         return (task, now) -> TaskTransitions.failed(task, error, now);
     }
 
@@ -91,8 +97,8 @@ final class TaskRunner {
         int waits = attempt.task().waits();
         if (waits % LOGGED_WAITS == 0 && !attempt.isStopping()) {
             entry(attempt.task())
-                    .with("reason", reason)
-                    .log(attempt.task().type() + " waits, and is tried again: " + error);
+                    .with("reason", withoutSentences(reason, error))
+                    .log(Sentences.join("The " + attempt.task().type() + " job waits, and is tried again", error));
         }
         return (task, now) -> task.cancelRequested() || attempt.isCanceled()
                 ? TaskTransitions.canceled(task, now)
@@ -107,7 +113,7 @@ final class TaskRunner {
         if (attempt.isStopping()) {
             return TaskTransitions::released;
         }
-        log(attempt, exception);
+        log(attempt, exception, attempt.task().attempts() < attempt.task().maxAttempts());
         return (task, now) -> failedOrRescheduled(task, error, now);
     }
 
@@ -121,11 +127,38 @@ final class TaskRunner {
                 : TaskTransitions.rescheduled(task, error, now.plus(backoff.delayAfter(task.attempts())), now);
     }
 
-    private static void log(TaskAttempt attempt, Throwable reason) {
+    /** A {@link TaskFailure} is expected, so the line has its message, and only its cause can have a stack. */
+    private static void log(TaskAttempt attempt, Throwable reason, boolean isRepeated) {
         Task task = attempt.task();
-        entry(task)
-                .cause(reason)
-                .log("Attempt " + task.attempts() + " at " + task.type() + " " + task.id() + " failed");
+        String line = "Attempt " + task.attempts() + " at " + task.type() + " " + task.id() + " failed"
+                + (isRepeated ? ", and the node tries again" : "");
+        if (reason instanceof TaskFailure failure) {
+            entry(task).cause(failure.getCause()).log(Sentences.join(line, beyondCause(failure)));
+        } else {
+            entry(task).cause(reason).log(line);
+        }
+    }
+
+    /** The log adds the message of an expected cause, unless the line has all of it. That message may repeat a part of the error. */
+    private static String beyondCause(TaskFailure failure) {
+        String error = String.valueOf(failure.getMessage());
+        Throwable cause = failure.getCause();
+        String added = cause instanceof ExpectedFailure ? String.valueOf(cause.getMessage()) : "";
+        return error.contains(added)
+                ? error
+                : BETWEEN_SENTENCES
+                        .splitAsStream(error)
+                        .filter(sentence -> !added.contains(sentence))
+                        .collect(Collectors.joining(" "));
+    }
+
+    /** Returns what a text adds to the sentences of another one. */
+    private static String withoutSentences(String text, String known) {
+        String rest = text;
+        for (String sentence : BETWEEN_SENTENCES.split(known, -1)) {
+            rest = rest.replace(sentence, "");
+        }
+        return rest.replaceAll("[:\\s]+$", "");
     }
 
     private static LogEntry entry(Task task) {

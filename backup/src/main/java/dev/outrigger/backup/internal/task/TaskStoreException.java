@@ -1,7 +1,9 @@
 package dev.outrigger.backup.internal.task;
 
+import dev.outrigger.log.ExpectedFailure;
+
 /** Tasks could not be read or stored. */
-public final class TaskStoreException extends IllegalStateException {
+public final class TaskStoreException extends IllegalStateException implements ExpectedFailure {
 
     private static final long serialVersionUID = 1L;
 

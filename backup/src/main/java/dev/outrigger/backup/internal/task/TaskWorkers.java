@@ -29,9 +29,11 @@ final class TaskWorkers {
     private static final Duration FAILURE_DELAY = Duration.ofSeconds(5);
 
     /** The error of a task that was running at each crash of the process: it may be the cause, so it is not started again. */
-    private static final String PROCESS_DIED = "The process ended during each of its attempts";
+    private static final String PROCESS_DIED = "The process has ended during each attempt at this job."
+                + " Find out why it has crashed or was killed, for example for lack of memory. Then retry the job.";
 
-    private static final String NO_HANDLER = "No handler for this type of job";
+    private static final String NO_HANDLER = "This node does not know this type of job, which another version of the host has recorded."
+                + " Retry the job with that version, if you still need it.";
 
     private static final Comparator<Task> ORDER =
             Comparator.comparingInt(Task::priority).thenComparing(Task::due).thenComparing(Task::id);
@@ -140,8 +142,8 @@ final class TaskWorkers {
                     task.id(), current -> isClaimable(current) ? Optional.of(claim(current, now)) : Optional.empty());
         } catch (TaskStoreException e) {
             LOG.error(
-                    "No job can be started, since the state directory is not writable; the node tries again in {}",
-                    FAILURE_DELAY,
+                    "No job can be started now. The node tries again in {} s",
+                    FAILURE_DELAY.toSeconds(),
                     e);
             index.dueTimes().pause(FAILURE_DELAY);
             return;
@@ -178,7 +180,8 @@ final class TaskWorkers {
         try {
             settings.executor.execute(() -> run(type.handler(), attempt));
         } catch (RuntimeException | Error e) { // The system may have no thread left.
-            LOG.error("{} could not be started", claimed, e);
+            LOG.error("Job {} has got no thread, and the node tries again."
+                + " Check the limits of the process for threads and memory", claimed.id(), e);
             index.dueTimes().pause(FAILURE_DELAY);
             recordOutcome(claimed.id(), TaskTransitions::released);
         }
@@ -220,7 +223,7 @@ final class TaskWorkers {
             running.remove(id, attempt); // Not any other attempt: a caller may have retried the task already.
         } catch (TaskStoreException e) {
             if (unrecordedOutcomes.put(id, outcome) == null) {
-                LOG.error("The outcome of {} could not be stored; tried again", attempt.task(), e);
+                LOG.error("The outcome of {} could not be stored. The node tries again", attempt.task(), e);
             }
         }
     }

@@ -70,14 +70,22 @@ public final class ClusterPlanner {
         if (local.isEmpty()) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
-                    "table: '" + target + "' has no shards in this cluster"
-                            + " (expected: a table that exists, or one that the host can create in a restore)");
+                    "Table '" + target + "' has no shards in this cluster, and the host does not create it in a restore."
+                + " Create the table with the "
+                            + shards.size() + " shards that it has in the backup, and repeat the request.");
         }
-        if (!local.equals(shards) || !hasReplicas) {
+        if (!local.equals(shards)) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
-                    "table: '" + target + "' has the shards " + new TreeSet<>(shards) + " in the backup (expected: "
-                            + new TreeSet<>(local) + ", each with a member that keeps it)");
+                    "Table '" + target + "' has the shards " + new TreeSet<>(shards) + " in the backup, but "
+                            + new TreeSet<>(local) + " in this cluster. Create a table with the shards of the backup, and restore into it with the"
+                + " field rename.");
+        }
+        if (!hasReplicas) {
+            throw new RejectedRequestException(
+                    Reason.UNUSABLE,
+                    "A shard of table '" + target + "' is assigned to no member, so it cannot be restored."
+                + " Give each shard a replica, and repeat the request.");
         }
     }
 
@@ -95,9 +103,9 @@ public final class ClusterPlanner {
                 if (wanted && !isDone && !other.restore().equals(plan.restore())) {
                     throw new RejectedRequestException(
                             Reason.CONFLICT,
-                            "table: '" + table.target() + "' (expected: one that is not being restored). "
-                                    + other.coordinator().value() + " has the job of its restore"
-                                    + describeMissing(table));
+                            "Table '" + table.target() + "' is being restored already" + describeMissing(table)
+                                    + ". Wait for that restore, whose job is on member " + other.coordinator().value()
+                                    + ". If it waits for a member, start that member.");
                 }
             }
         }

@@ -67,7 +67,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     @Override
     public Optional<String> whyWait(RestorePlan plan) throws IOException {
         Obstacles obstacles = obstacles(plan);
-        return obstacles.isEmpty() ? Optional.empty() : Optional.of(obstacles.describe());
+        return obstacles.isEmpty() ? Optional.empty() : Optional.of(obstacles.describe("The restore would wait for"));
     }
 
     /** Finds what a restore waits for. Blocks until the members that have work left have answered, or have timed out. */

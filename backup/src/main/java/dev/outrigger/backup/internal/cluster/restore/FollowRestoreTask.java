@@ -30,7 +30,8 @@ import java.util.Optional;
 public final class FollowRestoreTask extends RestoreTask {
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final String NO_PLAN_STORE = "the plan store of the cluster does not answer";
+    private static final String NO_PLAN_STORE = "The cluster's shared state (PlanStore) does not answer."
+                + " Check that a majority of the members is running and can reach each other.";
 
     /** The job looks for obstacles once in so many poll intervals: every 10 s. */
     private static final int POLLS_PER_CHECK = 20;
@@ -127,9 +128,9 @@ public final class FollowRestoreTask extends RestoreTask {
         obstacles = plan.isDraft() ? Obstacles.NONE : restores.obstacles(plan);
         if (!obstacles.isEmpty()
                 && !obstacles.reasons().keySet().equals(before.reasons().keySet())) {
-            control.log("waits for " + obstacles.describe());
+            control.log(obstacles.describe("The restore waits for"));
             if (control.task().waits() == 0) { // From then on the queue logs it.
-                LOG.warn("Restore {} waits for {}", restore, obstacles.describe());
+                LOG.warn("{}", obstacles.describe("Restore " + restore + " waits for"));
             }
         }
         publishProgress(plan);
@@ -146,12 +147,11 @@ public final class FollowRestoreTask extends RestoreTask {
 
     private TaskResult waitOrGiveUp() throws IOException, TaskFailure {
         if (task.mayWait()) {
-            String reason = obstacles.describe();
-            throw TaskFailure.waiting(
-                    "waits for " + reason + "; cancel the job to stop waiting", new IOException(reason));
+            String reason = obstacles.describe("The restore waits for");
+            throw TaskFailure.waiting(reason + " To stop waiting, cancel the job.", new IOException(reason));
         }
-        String reason = "maxWait is used up by waiting for " + obstacles.describe();
-        LOG.warn("Restore {} ends: {}", restore, reason);
+        String reason = obstacles.describe("The restore has given up after maxWait, and must be requested again. It waited for");
+        LOG.warn("Restore {} has ended. {}", restore, reason);
         Optional<RestorePlan> plan = plans.abort(restore, reason);
         if (plan.isEmpty()) {
             return savedResult();
@@ -168,7 +168,8 @@ public final class FollowRestoreTask extends RestoreTask {
         return new RestoredTable(
                 table.target(),
                 table.state(),
-                late.isEmpty() ? table.error() : Optional.of("live, but not yet in place on " + Obstacles.names(late)));
+                late.isEmpty() ? table.error() : Optional.of("The table is restored, but not yet in place on " + Obstacles.names(late)
+                        + ". Start or repair each of these members, which then finishes by itself."));
     }
 
     /** A cancellation ends the restore. The members continue it if this job fails unexpectedly. */

@@ -5,6 +5,8 @@ import dev.outrigger.backup.internal.restore.PlannedTable;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.text.Excerpt;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,7 +20,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The members that a restore waits for. An obstacle is what keeps a member from doing its part: it is down, or has written a failure to the
@@ -31,13 +32,18 @@ record Obstacles(NavigableMap<NodeAddress, String> reasons, boolean blockAll) {
 
     static final Obstacles NONE = new Obstacles(new TreeMap<>(), false);
 
-    private static final String DOWN = "its sidecar does not answer (expected: a member that runs and can be reached,"
-            + " or is removed from the cluster)";
+    private static final String DOWN = "Its sidecar does not answer. Start that member and check that it can be reached, or remove it"
+                + " from the cluster.";
+
+    private static final String NO_PLACEMENT = "Its host cannot tell which members keep the shards."
+                + " Check that a majority of the members is running, and that this one belongs to the cluster.";
 
     private static final int MAX_THREADS = 16;
 
-    /** Each table of the plan may get the description as its error. */
-    private static final int MAX_REASONS = 2;
+    /** Leaves room for a further sentence in the error of a job. If that were cut, one member's cause could meet another one's remedy. */
+    private static final int MAX_CHARS = 950;
+
+    private static final int MAX_NAMES_CHARS = 120;
 
     /**
      * Finds the obstacles of a plan.
@@ -50,7 +56,7 @@ record Obstacles(NavigableMap<NodeAddress, String> reasons, boolean blockAll) {
         Optional<List<NodeAddress>> busy = withWorkLeft(plan, placement);
         if (busy.isEmpty()) {
             return new Obstacles(
-                    new TreeMap<>(Map.of(placement.self(), "its host does not know the placement of shards")), true);
+                    new TreeMap<>(Map.of(placement.self(), NO_PLACEMENT)), true);
         }
         List<NodeAddress> members = busy.get();
         List<Callable<Optional<String>>> questions = new ArrayList<>();
@@ -84,22 +90,47 @@ record Obstacles(NavigableMap<NodeAddress, String> reasons, boolean blockAll) {
     }
 
     static String names(Collection<NodeAddress> members) {
-        return members.stream().map(NodeAddress::value).collect(Collectors.joining(", "));
+        List<String> all = members.stream().map(NodeAddress::value).toList();
+        int shown = all.size();
+        while (shown > 1 && String.join(", ", all.subList(0, shown)).length() > MAX_NAMES_CHARS) {
+            shown--;
+        }
+        return Excerpt.of(String.join(", ", all.subList(0, shown)), MAX_NAMES_CHARS)
+                + (shown < all.size() ? " and " + (all.size() - shown) + " more" : "");
     }
 
     boolean isEmpty() {
         return reasons.isEmpty();
     }
 
-    /** Describes the obstacles for people, as {@code n2, n3: a reason; n4: another one}. */
-    String describe() {
+    /**
+     * Describes the obstacles in sentences. The first reason keeps its cause and its remedy. A further one is shown whole or not at all.
+     *
+     * @param beginning the words before the names of the members
+     */
+    String describe(String beginning) {
         Map<String, List<NodeAddress>> byReason = new LinkedHashMap<>();
         reasons.forEach((member, reason) ->
                 byReason.computeIfAbsent(reason, any -> new ArrayList<>()).add(member));
-        return byReason.entrySet().stream()
-                        .limit(MAX_REASONS)
-                        .map(group -> names(group.getValue()) + ": " + group.getKey())
-                        .collect(Collectors.joining("; "))
-                + (byReason.size() > MAX_REASONS ? "; and more" : "");
+        String text = "";
+        List<NodeAddress> others = new ArrayList<>(reasons.keySet());
+        for (Map.Entry<String, List<NodeAddress>> group : byReason.entrySet()) {
+            List<NodeAddress> rest = new ArrayList<>(others);
+            rest.removeAll(group.getValue());
+            String members = text.isEmpty()
+                    ? beginning + " " + names(group.getValue())
+                    : text + " Another failure holds up " + names(group.getValue());
+            int room = MAX_CHARS - members.length() - alsoHeldUp(rest).length() - ". .".length();
+            if (!text.isEmpty() && group.getKey().length() > room) {
+                break;
+            }
+            text = Sentences.join(members, Excerpt.of(group.getKey(), room));
+            others = rest;
+        }
+        return text + alsoHeldUp(others);
+    }
+
+    private static String alsoHeldUp(List<NodeAddress> members) {
+        return members.isEmpty() ? "" : " See also the logs of " + names(members) + ".";
     }
 }

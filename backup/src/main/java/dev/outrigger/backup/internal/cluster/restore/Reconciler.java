@@ -91,7 +91,7 @@ public final class Reconciler {
         this.others = others;
         this.plans = new RestorePlans(context.plans());
         this.workers = new RestoreWorkers(staging, others, clock, node, node::retries);
-        this.errorPrefix = "member " + placement.self().value() + ": ";
+        this.errorPrefix = "Member " + Obstacles.names(Set.of(placement.self())) + " could not do its part. ";
         this.memberRestore = new MemberRestore(context, placement.self(), errorPrefix, plans, node);
     }
 

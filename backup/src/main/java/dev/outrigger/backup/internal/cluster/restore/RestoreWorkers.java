@@ -4,14 +4,10 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import dev.outrigger.backup.internal.context.Retries;
-import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.jobs.JobAttempt;
 import dev.outrigger.backup.internal.jobs.TaskControl;
-import dev.outrigger.backup.internal.repository.MissingKeyException;
-import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.restore.UnknownTableStateException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
-import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Excerpt;
 import java.time.Duration;
@@ -162,12 +158,7 @@ final class RestoreWorkers {
     }
 
     private static String describe(Throwable failure) {
-        if (failure instanceof StoreException store) {
-            return Repositories.describe(store);
-        }
-        return failure instanceof UnknownTableStateException || failure instanceof MissingKeyException
-                ? String.valueOf(failure.getMessage())
-                : TableException.describe(failure, "a step of the restore fails; the log of that member has more");
+        return JobAttempt.describe(failure, "A step of the restore has failed");
     }
 
     private final class Work implements Runnable, JobControl {
@@ -236,7 +227,7 @@ final class RestoreWorkers {
             waits = true;
             obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
             LOG.warn(
-                    "Restore {}: table {} waits, and then continues where it is: {}",
+                    "Restore {}: table {} waits, and then continues where it is. {}",
                     key.restore(),
                     key.table(),
                     reason);
