@@ -63,7 +63,7 @@ public final class BackupCatalog {
             after = cursor.map(CatalogPosition::parse);
         } catch (IllegalArgumentException e) {
             throw new RejectedRequestException(
-                    Reason.MALFORMED, "cursor: malformed (expected: the field next of the page before)");
+                    Reason.MALFORMED, "cursor: malformed (expected: the value of the field next in the previous page)");
         }
         if (limit < 1 || limit > MAX_LIMIT) {
             throw new RejectedRequestException(

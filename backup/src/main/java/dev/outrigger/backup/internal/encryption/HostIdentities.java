@@ -3,6 +3,8 @@ package dev.outrigger.backup.internal.encryption;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.log.Log;
 import dev.outrigger.secrets.SecretValue;
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 public final class HostIdentities implements Supplier<Identities> {
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final String SUPPLIER = "the supplier of decryptWith";
+    private static final String SUPPLIER = "The host's supplier of private keys (decryptWith)";
     private static final int MAX_CAUSES = 10;
 
     private final Supplier<Identities> source;
@@ -139,28 +141,26 @@ public final class HostIdentities implements Supplier<Identities> {
                 .limit(MAX_CAUSES)
                 .reduce(failure, (outer, inner) -> inner);
         if (cause instanceof CharacterCodingException) {
-            return Identities.unusable("identity: " + SUPPLIER + " has read bytes of another encoding, such as UTF-16"
-                    + " (expected: a file saved as UTF-8)");
+            return Identities.unusable(SUPPLIER + " has read bytes of another encoding, such as UTF-16. Save its file as UTF-8.");
         }
         if (cause instanceof AccessDeniedException denied) {
-            return Identities.unusable("identity: " + SUPPLIER + " may not read " + denied.getFile()
-                    + " (expected: a file that this user may read)");
+            return Identities.unusable(IoCause.DENIED.explain(SUPPLIER + " cannot read " + denied.getFile()));
         }
         if (failure instanceof UnusableFileException && !(cause instanceof NoSuchFileException)) {
-            return Identities.unusable("identity: " + failure.getMessage()); // Never has any of the content.
+            return Identities.unusable(Sentences.join(SUPPLIER + " has failed", String.valueOf(failure.getMessage()))); // Never has any of the content.
         }
-        return Identities.absent(SUPPLIER + " has returned nothing, or thrown "
-                + cause.getClass().getName());
+        LOG.debug("{} has thrown {}", SUPPLIER, cause.getClass().getName());
+        return Identities.absent(SUPPLIER + " has returned nothing, or has failed. Check the place from which it gets them.");
     }
 
     /** Logs only changes, since the status page asks every few seconds. */
     private Identities logged(Identities identities) {
         Status now = Status.of(identities);
         if (!now.equals(last.getAndSet(now))) {
-            now.fault().ifPresent(fault -> LOG.warn("This node cannot decrypt backups now: {}", fault));
+            now.fault().ifPresent(fault -> LOG.warn("This node cannot decrypt backups now. {}", fault));
             for (String note : now.notes()) {
                 if (identities.recipients().isEmpty()) {
-                    LOG.info("This node has no key to decrypt backups now: {}", note);
+                    LOG.info("This node has no key to decrypt backups now. {}", note);
                 } else {
                     LOG.warn("{}", note);
                 }

@@ -1,10 +1,9 @@
 package dev.outrigger.backup.internal.encryption;
 
+import dev.outrigger.text.IoCause;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -44,15 +43,22 @@ public final class KeyFile {
     public static final class Content {
 
         private final String name;
+        private final String subject;
         private final byte[] bytes;
 
-        private Content(String name, byte[] bytes) {
+        private Content(String name, String subject, byte[] bytes) {
             this.name = name;
+            this.subject = subject;
             this.bytes = bytes;
         }
 
         public String name() {
             return name;
+        }
+
+        /** Returns the origin as a part of a sentence. */
+        public String subject() {
+            return subject;
         }
 
         /** Returns each byte. Nothing is trimmed or decoded, since other bytes are another signing key. */
@@ -61,7 +67,7 @@ public final class KeyFile {
         }
 
         public KeyText text() {
-            return KeyText.decode(name, bytes);
+            return KeyText.decode(subject, bytes);
         }
     }
 
@@ -75,17 +81,27 @@ public final class KeyFile {
         }
     }
 
+    /** What was read is no key file. The message is the cause, as it follows a colon. */
+    private static final class NoKeyFileException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        private NoKeyFileException(String clause) {
+            super(clause);
+        }
+    }
+
     /** Tells whether a text that should name a file contains a private key. */
     public static boolean isPrivateKey(String typed) {
         return PRIVATE_KEY.matcher(typed).find();
     }
 
-    /** Reads a stream, such as the standard input, and leaves it open. The name begins each message. */
-    public static Content read(String name, InputStream in) throws IOException {
+    /** Reads a stream, such as the standard input, and leaves it open. Messages name it by the subject. */
+    public static Content read(String subject, InputStream in) throws IOException {
         try {
-            return new Content(name, readBounded(in));
+            return new Content(subject, subject, readBounded(in));
         } catch (IOException e) {
-            throw failure(name, e);
+            throw failure(subject, e);
         }
     }
 
@@ -103,16 +119,16 @@ public final class KeyFile {
         try {
             BasicFileAttributes kind = Files.readAttributes(path, BasicFileAttributes.class);
             if (kind.isDirectory()) {
-                throw new IOException("a directory");
+                throw new NoKeyFileException("it is a directory");
             }
             if (!mayBePipe && !kind.isRegularFile()) {
-                throw new PipeException("a pipe or device, which the node cannot read again for each use");
+                throw new PipeException("it is a pipe or device, which the node cannot read again for each use");
             }
             try (InputStream in = Files.newInputStream(path)) {
-                return new Content(name(), readBounded(in));
+                return new Content(name(), subject(),  readBounded(in));
             }
         } catch (IOException e) {
-            throw failure(isSurelyAPath() ? name() : setting + " (not shown, since it may be a key)", e);
+            throw failure(isSurelyAPath() ? subject() : setting + " (its value is not shown, since it may be a key and no path)", e);
         }
     }
 
@@ -129,10 +145,14 @@ public final class KeyFile {
         return setting + ": " + path;
     }
 
+    String subject() {
+        return path + " (" + setting + ")";
+    }
+
     private static byte[] readBounded(InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
-            throw new IOException("too long, with more than 1 MiB");
+            throw new NoKeyFileException("it has more than 1 MiB, which is too long for a key");
         }
         return bytes;
     }
@@ -152,18 +172,20 @@ public final class KeyFile {
                 && !isPrivateKey(path.toString());
     }
 
-    private static IOException failure(String name, IOException cause) {
-        String expected = " (expected: a file that contains the key)";
-        if (cause instanceof NoSuchFileException) {
-            return new FileNotFoundException(name + ": No such file or directory" + expected);
-        }
+    private static IOException failure(String subject, IOException cause) {
+        String failure = "Cannot read " + subject;
         if (cause instanceof PipeException) {
-            return new PipeException(name + ": " + cause.getMessage() + expected);
+            return new PipeException(failure + ": " + cause.getMessage() + ". Give a regular file.");
         }
-        if (cause instanceof AccessDeniedException) {
-            return new IOException(name + ": Permission denied (expected: a file that this user may read)");
+        if (cause instanceof NoKeyFileException) {
+            return new IOException(failure + ": " + cause.getMessage() + ". Give the file that contains the key.");
         }
-        String reason = cause instanceof FileSystemException system ? system.getReason() : cause.getMessage();
-        return new IOException(name + ": " + (reason == null ? cause.getClass().getSimpleName() : reason) + expected);
+        IoCause known = IoCause.of(cause);
+        if (known == IoCause.UNKNOWN) { // No log will have the cause.
+            return new IOException(failure + ": " + known.clause() + ". Check the file and its volume.");
+        }
+        return cause instanceof NoSuchFileException
+                ? new FileNotFoundException(known.explain(failure))
+                : new IOException(known.explain(failure));
     }
 }

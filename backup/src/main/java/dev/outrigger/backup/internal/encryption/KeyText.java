@@ -23,13 +23,13 @@ public final class KeyText {
     private final String name;
     private final String text;
 
-    /** @param name begins each message */
+    /** @param name how a sentence names the text */
     KeyText(String name, String text) {
         this.name = name;
         this.text = text;
     }
 
-    /** Decodes the bytes of a file. The name begins each message. */
+    /** Decodes the bytes of a file. */
     static KeyText decode(String name, byte[] bytes) {
         return new KeyText(name, TypedText.decode(bytes).toString());
     }
@@ -60,14 +60,14 @@ public final class KeyText {
     }
 
     /** Refuses a line. If it has a wrong encoding, that is the cause. */
-    UnusableFileException refusal(Line line, String found, String expected) {
-        return TypedText.fault(line.text())
-                .map(fault -> new UnusableFileException(name + ": " + line + " has " + fault))
-                .orElseGet(() -> refusal(found + ", in " + line, expected));
+    UnusableFileException refusal(Line line, String found, String remedy) {
+        return TypedText.fault(line.text()).isPresent()
+                ? refusal(line + " has bytes of another encoding", "Save it as UTF-8, or as UTF-16 with a byte order mark.")
+                : refusal(line + " has " + found, remedy);
     }
 
-    UnusableFileException refusal(String found, String expected) {
-        return new UnusableFileException(name + ": " + found + " (expected: " + expected + ")");
+    UnusableFileException refusal(String cause, String remedy) {
+        return new UnusableFileException("Cannot use " + name + ": " + cause + ". " + remedy);
     }
 
     /** Returns the note on lines with keys of other types, if there are any. */
@@ -77,7 +77,7 @@ public final class KeyText {
         }
         String named =
                 skipped.stream().limit(MAX_NAMED_LINES).map(Line::toString).collect(Collectors.joining(", "));
-        return Optional.of(name + ": keys of another type than X25519 are skipped: " + named
-                + (skipped.size() > MAX_NAMED_LINES ? " and more" : "") + ". They open no backup");
+        return Optional.of("Keys of another type than X25519 are skipped in " + name + ": " + named
+                + (skipped.size() > MAX_NAMED_LINES ? " and more" : "") + ". They open no backup.");
     }
 }

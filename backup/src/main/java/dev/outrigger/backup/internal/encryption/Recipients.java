@@ -20,7 +20,7 @@ public record Recipients(List<String> keys) {
     /** Each one adds 98 bytes and a key exchange to every file. */
     static final int MAX_KEYS = 16;
 
-    static final String EXPECTED = "the 62 characters age1... that 'age-keygen -y' prints";
+    private static final String EXPECTED = "the 62 characters age1... that 'age-keygen -y' prints";
     static final Pattern KEY = Pattern.compile("age1[02-9ac-hj-np-z]{58}");
     private static final String FIELD = "recipients";
 

@@ -58,15 +58,16 @@ public final class TimedKeyReader {
             await(thread);
         }
         if (!result.isDone()) {
-            throw new IOException(file.name() + ": no answer within " + timeout.toSeconds()
-                    + " s (expected: a mount that answers" + (mayBePipe ? ", or a pipe that its writer closes)" : ")"));
+            throw new IOException("Cannot read " + file.subject() + ": there was no answer within " + timeout.toSeconds()
+                    + " s. Check whether its volume hangs"
+                    + (mayBePipe ? ", or the program that writes to the pipe does not close it." : "."));
         }
         try {
             return result.join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof IOException cause
                     ? cause
-                    : new IOException(file.name() + ": " + e.getCause(), e);
+                    : new IOException("Cannot read " + file.subject() + ". Check the file and its volume.", e);
         }
     }
 

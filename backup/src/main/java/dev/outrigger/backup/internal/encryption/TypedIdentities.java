@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class TypedIdentities {
 
     private static final String PREFIX = "AGE-SECRET-KEY-1";
-    private static final String EXPECTED = "lines AGE-SECRET-KEY-1..., as 'age-keygen' writes them";
+    private static final String REMEDY = "Give the private key exactly as 'age-keygen' has written it, in a line that begins with " + PREFIX + ".";
     private static final Pattern KEY = Pattern.compile(PREFIX + "[02-9AC-HJ-NP-Z]{58}");
     private static final Pattern OTHER_TYPE = Pattern.compile("AGE-(PLUGIN-|SECRET-KEY-[A-Z0-9]+-1)");
     private static final Pattern PEM = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----");
@@ -30,7 +30,7 @@ final class TypedIdentities {
         if (byRecipient.isEmpty() && !texts.isEmpty()) {
             KeyText first = texts.get(0);
             throw first.refusal(
-                    first.lines().get(0), "a key of SSH, of a plugin or of another type than X25519", EXPECTED);
+                    first.lines().get(0), "a key of SSH, of a plugin or of another type than X25519", REMEDY);
         }
         return new Identities(byRecipient, notes, Optional.empty());
     }
@@ -39,7 +39,7 @@ final class TypedIdentities {
     private static List<Line> addKeys(KeyText text, Map<String, String> byRecipient) {
         Iterator<Line> lines = text.lines().iterator();
         if (!lines.hasNext()) {
-            throw text.refusal("no key, since it is empty or has only comments", EXPECTED);
+            throw text.refusal("it has no key, since it is empty or has only comments", REMEDY);
         }
         List<Line> skipped = new ArrayList<>();
         while (lines.hasNext()) {
@@ -49,7 +49,7 @@ final class TypedIdentities {
                 skipped.add(line);
             } else {
                 Optional<String> recipient = KEY.matcher(key).matches() ? Age.recipientOf(key) : Optional.empty();
-                byRecipient.put(recipient.orElseThrow(() -> text.refusal(line, describe(key), EXPECTED)), key);
+                byRecipient.put(recipient.orElseThrow(() -> text.refusal(line, describe(key), REMEDY)), key);
             }
         }
         return skipped;
@@ -67,10 +67,10 @@ final class TypedIdentities {
 
     private static String describe(String line) {
         if (line.startsWith(PREFIX)) {
-            return "a key with a typing error: " + Bech32.describeError(line, PREFIX);
+            return "a key with a typing error (" + Bech32.describeError(line, PREFIX) + ")";
         }
         if (line.startsWith("AGE-ENCRYPTION.ORG/") || line.contains("AGE ENCRYPTED FILE")) {
-            return "a file that is itself encrypted, which 'age -d' opens";
+            return "the header of a file that is itself encrypted, which 'age -d' opens";
         }
         if (line.startsWith("AGE1") || line.startsWith("PUBLIC KEY") || line.startsWith("SSH-")) {
             return "a public key";

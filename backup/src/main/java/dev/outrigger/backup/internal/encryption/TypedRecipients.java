@@ -18,6 +18,8 @@ public record TypedRecipients(Recipients usable, List<String> notes) {
     public static final TypedRecipients NONE = new TypedRecipients(Recipients.NONE, List.of());
 
     private static final String PREFIX = "age1";
+    private static final String REMEDY =
+            "Give the public key exactly as 'age-keygen -y' prints it: 62 characters that begin with age1.";
     private static final Pattern SSH = Pattern.compile("(sk-)?(ssh|ecdsa)-\\S+ ");
 
     /**
@@ -29,7 +31,7 @@ public record TypedRecipients(Recipients usable, List<String> notes) {
     public static TypedRecipients parse(String... texts) {
         return parse(
                 (texts.length == 0 ? Stream.of("") : Stream.of(texts))
-                        .map(text -> new KeyText("recipient", text))
+                        .map(text -> new KeyText("a recipient",  text))
                         .toList(),
                 Recipients.KEY.asMatchPredicate());
     }
@@ -52,13 +54,13 @@ public record TypedRecipients(Recipients usable, List<String> notes) {
             // An empty variable must not cost a recipient unnoticed, and no recipient at all means a backup in clear.
             if (own.isEmpty()) {
                 throw skipped.isEmpty()
-                        ? text.refusal("none", Recipients.EXPECTED)
-                        : text.refusal(skipped.get(0), describe(skipped.get(0).text()), Recipients.EXPECTED);
+                        ? text.refusal("it has no key",  REMEDY)
+                        : text.refusal(skipped.get(0), describe(skipped.get(0).text()), REMEDY);
             }
             keys.addAll(own);
             long count = keys.stream().distinct().count();
             if (count > Recipients.MAX_KEYS) {
-                throw text.refusal(count + " keys", "<= " + Recipients.MAX_KEYS);
+                throw text.refusal("that makes " + count + " keys", "Give at most " + Recipients.MAX_KEYS + ".");
             }
             text.noteOn(skipped).ifPresent(notes::add);
         }
@@ -75,7 +77,7 @@ public record TypedRecipients(Recipients usable, List<String> notes) {
                 } else if (SSH.matcher(key).lookingAt() || isOtherAgeKey(key)) {
                     skipped.add(new Line(line.number(), key));
                 } else {
-                    throw text.refusal(line, describe(key), Recipients.EXPECTED);
+                    throw text.refusal(line, describe(key), REMEDY);
                 }
             }
         }
@@ -98,7 +100,7 @@ public record TypedRecipients(Recipients usable, List<String> notes) {
             return "a key of a plugin or of another type than X25519";
         }
         return key.startsWith(PREFIX)
-                ? "a key that has a typing error: " + Bech32.describeError(key, PREFIX)
-                : "another text of " + key.length() + (key.length() == 1 ? " character" : " characters");
+                ? "a key with a typing error (" + Bech32.describeError(key, PREFIX) + ")"
+                : "a text of " + key.length() + (key.length() == 1 ? " character" : " characters") + " that is no key";
     }
 }

@@ -8,6 +8,7 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.text.Sentences;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,9 @@ import java.util.Optional;
  * @param recipients to which the file is encrypted; a document names them once for all its files
  */
 public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients recipients) {
+
+    /** Follows the name of a file or piece in the reason of a finding. */
+    public static final String DIFFERS = " has changed since it was written: its checksum is wrong";
 
     private static final int CHUNK_BYTES = 1 << 18;
 
@@ -40,7 +44,13 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients 
 
     /** Returns the reason for a file whose content is not the expected one. */
     public static String differs(ObjectName name) {
-        return "file: " + name + " is not the one that the manifest vouches for";
+        return "file: " + name + DIFFERS;
+    }
+
+    /** Turns the reason of a finding into a sentence. Reasons are stored and parsed, so they keep their labels. */
+    public static String sentence(String reason) {
+        String text = reason.replaceFirst("^(file|piece): (?=\\S+ )", "File ");
+        return Sentences.join(text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1));
     }
 
     /** Tells why what is at the location cannot be this file, without reading it; empty if it has the right length. */
@@ -49,7 +59,7 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients 
             return Optional.of(missing(name));
         }
         return found.filter(stored -> stored.bytes() != bytes)
-                .map(stored -> "file: " + name + " has " + stored.bytes() + " bytes (expected: " + bytes + ")");
+                .map(stored -> "file: " + name + " has " + stored.bytes() + " bytes, but was written with " + bytes);
     }
 
     /** Tells whether what was read is the content of this file. */

@@ -1,34 +1,65 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.log.ExpectedFailure;
+import dev.outrigger.text.Sentences;
+import java.time.DateTimeException;
+
 /**
  * Thrown if a document of a backup is malformed, or its signature or hash is wrong. The message is for people, and contains no path of this
  * machine.
  */
-public final class BadManifestException extends Exception {
+public final class BadManifestException extends Exception implements ExpectedFailure {
 
     private static final long serialVersionUID = 1L;
 
     /** Why a document is refused. Only the first is damage for certain. */
     public enum Kind {
-        MALFORMED,
+        MALFORMED("Put back an intact copy of that file, or use another backup."),
         /** The reader has a key, and the manifest has no signature. */
-        UNSIGNED,
+        UNSIGNED("Only if you are sure that it is older, set backup-accept-unsigned (acceptUnsigned() in code)."
+                + " The node then accepts forged backups too."),
         /** The manifest was signed with another key, or was changed. */
-        WRONG_SIGNATURE,
+        WRONG_SIGNATURE("Check backup-signing-key-file, in which a final line break counts too."
+                + " Add an earlier key with backup-accept-signing-key-file (acceptSigningKey() in code)."),
         /** Only a later version can read the manifest. */
-        NEWER_FORMAT
+        NEWER_FORMAT("Upgrade to the version that has made the backup.");
+
+        private final String remedy;
+
+        Kind(String remedy) {
+            this.remedy = remedy;
+        }
+
+        /** Returns the sentences that end the message about a manifest on a node. */
+        public String remedy() {
+            return remedy;
+        }
     }
 
     private final Kind kind;
 
     /** Creates an exception that says what is wrong. */
     public BadManifestException(String message) {
-        this(Kind.MALFORMED, message);
+        super(message);
+        this.kind = Kind.MALFORMED;
     }
 
-    BadManifestException(Kind kind, String message) {
-        super(message);
+    /** Adds the remedy of the kind to the sentences that say what is wrong. */
+    BadManifestException(Kind kind, String reason) {
+        super(Sentences.join(reason, kind.remedy()));
         this.kind = kind;
+    }
+
+    /** Returns what a decoder has found as a clause, which is never the text of the platform. */
+    static String detail(RuntimeException failure) {
+        if (failure instanceof DateTimeException) {
+            return "a time is malformed";
+        }
+        if (failure instanceof ArithmeticException || failure instanceof NumberFormatException) {
+            return "a number is malformed or too large";
+        }
+        // Records check their components as arguments, but nobody has typed these.
+        return String.valueOf(failure.getMessage()).replaceFirst(" \\(expected: (.*)\\)", "; it must be $1");
     }
 
     public Kind kind() {

@@ -47,7 +47,8 @@ public final class LockCodec {
     public byte[] encode(LockRecord lock) {
         byte[] document = signer.sign(document(lock));
         if (document.length > MAX_BYTES) {
-            throw new IllegalArgumentException("lock: " + document.length + " bytes (expected: <= " + MAX_BYTES + ")");
+            throw new IllegalArgumentException("The backup has too many tables or shards: its lock file would have " + document.length
+                    + " bytes, and the limit is " + MAX_BYTES + ". Back up fewer tables at once.");
         }
         return document;
     }
@@ -91,7 +92,7 @@ public final class LockCodec {
     public LockRecord decode(byte[] document, BackupNames names) throws BadManifestException {
         try {
             JsonObject json = JsonReader.object(document, MAX_BYTES);
-            signer.verify(document, json.has("signature"));
+            signer.verify(document, json.has("signature"), "the lock " + names.lock());
             List<LockedTable> tables = new ArrayList<>();
             for (JsonObject table : TableEntry.objects(json, json.has(TABLES_V2) ? TABLES_V2 : TABLES)) {
                 tables.add(new LockedTable(
@@ -121,7 +122,7 @@ public final class LockCodec {
                     tables,
                     completed);
         } catch (JsonFormatException | IllegalArgumentException | ArithmeticException | DateTimeException e) {
-            throw new BadManifestException("the lock is malformed: " + e.getMessage());
+            throw new BadManifestException("The lock " + names.lock() + " is damaged (" + BadManifestException.detail(e) + ").");
         }
     }
 }

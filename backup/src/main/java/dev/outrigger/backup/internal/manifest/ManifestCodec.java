@@ -95,23 +95,26 @@ public class ManifestCodec {
     public Manifest decode(byte[] document, BackupId id) throws BadManifestException {
         try {
             JsonObject json = JsonReader.object(document, MAX_BYTES);
-            signer.verify(document, json.has(SIGNATURE));
+            signer.verify(document, json.has(SIGNATURE), "backup " + id.clientId());
             long needed = json.longValue("min_reader_version");
             if (needed > FORMAT) {
                 throw new BadManifestException(
                         Kind.NEWER_FORMAT,
-                        "min_reader_version: " + needed + " (expected: <= " + FORMAT
-                                + "): the backup was written by a newer version, which is needed to read it");
+                        "Backup " + id.clientId() + " was made by a later version of Outrigger, in format " + needed
+                                + ". This version reads formats up to " + FORMAT + ".");
             }
             return manifest(json, id);
         } catch (JsonFormatException | IllegalArgumentException | ArithmeticException | DateTimeException e) {
-            throw new BadManifestException("the manifest is malformed: " + e.getMessage());
+            throw new BadManifestException(
+                    Kind.MALFORMED,
+                    "The manifest " + new BackupNames(id).manifest() + " of backup " + id.clientId() + " is damaged ("
+                            + BadManifestException.detail(e) + ").");
         }
     }
 
-    private static Manifest manifest(JsonObject json, BackupId id) throws BadManifestException {
+    private static Manifest manifest(JsonObject json, BackupId id) {
         if (!json.string("backup_id").equals(id.clientId())) {
-            throw new BadManifestException("backup_id: not the one under whose name the manifest was found");
+            throw new IllegalArgumentException("it names another backup, as after a renaming of the file");
         }
         Product unversioned = new Product(json.string("product"), "");
         JsonObject storage = json.object("storage");
@@ -140,9 +143,9 @@ public class ManifestCodec {
                 Deletion.read(json));
     }
 
-    private static void requireDistinct(List<ManifestTable> tables) throws BadManifestException {
+    private static void requireDistinct(List<ManifestTable> tables) {
         if (tables.stream().map(ManifestTable::name).distinct().count() != tables.size()) {
-            throw new BadManifestException("the manifest is malformed: a table is there twice");
+            throw new IllegalArgumentException("a table is there twice");
         }
     }
 

@@ -92,25 +92,27 @@ public class ManifestSigner {
      * Verifies the signature of a document.
      *
      * @param hasSignature whether the document has a member {@code signature}, at any position
+     * @param subject how a message names what is signed, such as "backup b1"
      */
-    void verify(byte[] document, boolean hasSignature) throws BadManifestException {
+    void verify(byte[] document, boolean hasSignature, String subject) throws BadManifestException {
         if (key.isEmpty() || (unsignedAccepted && !hasSignature)) {
             return;
         }
         Optional<String> signature = signature(document);
-        if (signature.isEmpty()) {
+        if (signature.isEmpty() && !hasSignature) {
             throw new BadManifestException(
                     Kind.UNSIGNED,
-                    "the manifest is not signed (expected: signed with this host's key)."
-                            + " For a backup that is older than the key, set backup-accept-unsigned, which is acceptUnsigned() in code");
+                    "This node has a signing key, but " + subject
+                            + " is not signed. It is older than the key, or somebody has changed it.");
         }
-        byte[] found = signature.get().getBytes(US_ASCII);
-        if (Stream.concat(key.stream(), alsoAccepted.stream())
+        // A signature that is not at the very end fits no key, and accepting unsigned backups would not help.
+        byte[] found = signature.orElse("").getBytes(US_ASCII);
+        if (signature.isEmpty() || Stream.concat(key.stream(), alsoAccepted.stream())
                 .noneMatch(accepted -> accepted.verify(document, document.length - SIGNATURE_MEMBER_BYTES, found))) {
             throw new BadManifestException(
                     Kind.WRONG_SIGNATURE,
-                    "the manifest's signature is wrong (expected: signed with this host's key)."
-                            + " For a backup of an earlier key, set backup-accept-signing-key-file, which is acceptSigningKey() in code");
+                    "The signature of " + subject
+                            + " does not fit this node's key: it was signed with another key, or changed since.");
         }
     }
 

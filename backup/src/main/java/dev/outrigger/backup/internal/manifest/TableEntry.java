@@ -28,8 +28,7 @@ final class TableEntry {
                 .objects("shards", table.shards(), (fields, shard) -> shard.write(fields));
     }
 
-    static ManifestTable read(JsonObject json, BackupId id, Recipients recipients, Optional<SeriesId> series)
-            throws BadManifestException {
+    static ManifestTable read(JsonObject json, BackupId id, Recipients recipients, Optional<SeriesId> series) {
         TableName name = new TableName(json.string("name"));
         List<ManifestShard> shards = new ArrayList<>();
         for (JsonObject shard : objects(json, "shards")) {
@@ -53,7 +52,7 @@ final class TableEntry {
                 json.optionalString("snapshot_at").map(Instant::parse));
         boolean counted = json.longValue("shard_count") == shards.size();
         if (!counted || !json.string("status").equals(table.status().label())) {
-            throw new BadManifestException("the manifest is malformed: table " + name + " contradicts itself");
+            throw new IllegalArgumentException("table " + name + " contradicts itself");
         }
         return table;
     }
@@ -64,10 +63,9 @@ final class TableEntry {
                 .orElseThrow(() -> new IllegalArgumentException(name + ": missing (expected: an array of objects)"));
     }
 
-    private static void requireName(JsonObject json, BackupFile file) throws BadManifestException {
+    private static void requireName(JsonObject json, BackupFile file) {
         if (!json.string("file").equals(file.name().value())) {
-            throw new BadManifestException(
-                    "file: not what this backup's would be called (expected: " + file.name() + ")");
+            throw new IllegalArgumentException("it lists another file in place of " + file.name());
         }
     }
 }

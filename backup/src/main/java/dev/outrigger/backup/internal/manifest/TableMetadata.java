@@ -65,11 +65,12 @@ public record TableMetadata(TableName name, TableDescription description, List<S
     private void requireRoundTrip(byte[] document) {
         try {
             if (!decode(document, name).equals(new TableMetadata(name, stripped(), shards))) {
-                throw new IllegalArgumentException("description of table " + name
-                        + ": not what it reads like (expected: well-formed JSON and texts)");
+                throw new IllegalArgumentException("The host's description of table " + name
+                        + " cannot be stored as it is. Make its schemas well-formed JSON, and its texts valid Unicode.");
             }
         } catch (BadManifestException e) {
-            throw new IllegalArgumentException("description of table " + name + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException("The host's description of table " + name + " cannot be stored, because " + e.getMessage()
+                    + ". Make it well-formed JSON of at most 16 MiB.", e);
         }
     }
 
@@ -91,10 +92,10 @@ public record TableMetadata(TableName name, TableDescription description, List<S
         try {
             JsonObject json = JsonReader.object(document, MAX_BYTES, HOST_FIELDS);
             if (json.longValue("format_version") != FORMAT) {
-                throw new BadManifestException("format_version of table " + name + " (expected: " + FORMAT + ")");
+                throw new BadManifestException("the metadata of table " + name + " has a format that this version cannot read");
             }
             if (!json.string("name").equals(name.value())) {
-                throw new BadManifestException("the metadata is another table's (expected: " + name + ")");
+                throw new BadManifestException("the metadata of table " + name + " is that of another table");
             }
             TableDescription description = new TableDescription(
                     json.string("description"),
@@ -103,7 +104,7 @@ public record TableMetadata(TableName name, TableDescription description, List<S
                     json.string("indexes"));
             return new TableMetadata(name, description, shards(json.object("shards")));
         } catch (JsonFormatException | IllegalArgumentException e) {
-            throw new BadManifestException("the metadata of table " + name + " is malformed: " + e.getMessage());
+            throw new BadManifestException("the metadata of table " + name + " is malformed: " + BadManifestException.detail(e));
         }
     }
 

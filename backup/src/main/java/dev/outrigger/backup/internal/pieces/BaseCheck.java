@@ -45,7 +45,8 @@ final class BaseCheck {
         }
         if (!hasWarned.getAndSet(true)) {
             LOG.warn(
-                    "Backup {}: {} is missing, replaced or archived. Such pieces are sent again; verify the earlier backups",
+                    "Backup {} cannot reuse {}, which is missing, replaced or archived, and uploads that data again."
+                            + " Verify the earlier backups, which may be damaged.",
                     backup,
                     piece.name());
         }

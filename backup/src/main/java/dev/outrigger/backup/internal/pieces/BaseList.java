@@ -51,10 +51,10 @@ final class BaseList implements Closeable {
         int needed = (int) Math.min(list.size(), limit.maxPieces());
         if (needed < list.size()) {
             String warning =
-                    "shard " + shard + " had " + list.size() + " pieces in its last backup, and only the first "
+                    "Shard " + shard + " had " + list.size() + " pieces in its last backup, and only the first "
                             + needed + " can be reused. Every backup reads and uploads the rest again. Split the shard,"
-                            + " or the table, into smaller ones";
-            LOG.warn("The {}", warning);
+                            + " or the table, into smaller ones.";
+            LOG.warn("{}", warning);
             control.log(warning);
         }
         limit.take(needed, shard, control);

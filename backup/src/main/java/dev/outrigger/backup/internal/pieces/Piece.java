@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.pieces;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.store.ObjectStatus;
@@ -100,6 +101,6 @@ public record Piece(PieceName name, long bytes, Sha256 sha256, long rawBytes, Sh
     }
 
     String differs() {
-        return label() + " is not the one that the list vouches for";
+        return label() + BackupFile.DIFFERS;
     }
 }

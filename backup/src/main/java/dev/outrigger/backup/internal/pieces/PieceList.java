@@ -176,7 +176,7 @@ public final class PieceList implements Closeable {
             piece = Piece.parse(text);
         } catch (IllegalArgumentException e) {
             throw new CorruptArchiveException(
-                    "file: " + file.name() + " has a malformed line (expected: name bytes sha256 raw_bytes id version)",
+                    "file: " + file.name() + " has a malformed line",
                     e);
         }
         PieceName name = piece.name();
@@ -184,7 +184,7 @@ public final class PieceList implements Closeable {
                 || !runs.contains(name.run())
                 || name.encrypted() != file.recipients().encrypt()) {
             throw new CorruptArchiveException("file: " + file.name() + " names " + name
-                    + " (expected: a piece of the series, the piece groups and the encryption in the manifest)");
+                    + ", which does not belong to this backup according to the manifest");
         }
         return piece;
     }

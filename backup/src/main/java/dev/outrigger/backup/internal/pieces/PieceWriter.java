@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.archive.tar.TarSink;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.manifest.ShardPieces;
@@ -17,6 +18,7 @@ import dev.outrigger.backup.internal.names.RunId;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.text.Sentences;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -122,13 +124,14 @@ public final class PieceWriter implements Closeable {
             base.load(pieces, earlier.describe(), control);
         } catch (CorruptArchiveException e) {
             check.addDamage(String.valueOf(e.getMessage()));
-            control.log("shard " + earlier.describe() + " is sent in full: " + e.getMessage());
+            control.log(Sentences.join("Shard " + earlier.describe() + " is sent in full, since its last backup is damaged",
+                    BackupFile.sentence(String.valueOf(e.getMessage()))));
         } catch (StoreException e) {
             if (!e.isPermanent() && !(e instanceof FailedReadException failed && failed.persists())) {
                 throw e;
             }
-            control.log("shard " + earlier.describe() + " is sent in full, since "
-                    + earlier.file().name() + " cannot be read: " + e.describe());
+            control.log(Sentences.join("Shard " + earlier.describe() + " is sent in full, since "
+                    + earlier.file().name() + " cannot be read", e.describe()));
         }
     }
 

@@ -230,7 +230,8 @@ public final class Replacement {
             settle(state().flatMap(ReplacementState::restored).orElse(restored));
         } catch (IOException | RejectedRequestException e) {
             LOG.warn(
-                    "Backup {} is restored, but older backups may keep their hold. Delete the empty backups, and then release it with {}",
+                    "Backup {} is restored, but older backups may stay protected from deletion. If they do, delete the empty"
+                            + " backups, and then send {}, which lets retention delete the older ones.",
                     backup,
                     context.dismissRequest(),
                     e);

@@ -48,7 +48,7 @@ public final class ReplacementCheck implements WatchedCheck {
         List<String> unsearched = search.unsearched();
         HealthResult passing = unsearched.isEmpty()
                 ? HealthResult.healthy()
-                : HealthResult.healthy().withDetail("notes", String.join("; ", unsearched));
+                : HealthResult.healthy().withDetail("notes", String.join(" ", unsearched));
         return search.note()
                 .filter(found -> found.own().isPresent())
                 .map(found -> HealthResult.unhealthy(found.cause()).withAction(found.remedy()))

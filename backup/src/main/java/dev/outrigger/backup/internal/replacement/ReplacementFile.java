@@ -7,6 +7,7 @@ import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -45,8 +46,10 @@ public final class ReplacementFile {
             created.write(state);
         } catch (IOException e) {
             LOG.warn(
-                    "{} cannot be written. After a restart this node may not look for backups that it needs",
+                    "Cannot write {}: {}. After a restart this node may not look for backups that it needs. {}",
                     created.file,
+                    IoCause.of(e).clause(),
+                    IoCause.of(e).remedy(),
                     e);
         }
         return created;
@@ -62,7 +65,8 @@ public final class ReplacementFile {
             return new ReplacementFile(file, Optional.empty());
         } catch (IOException | JsonFormatException e) {
             LOG.warn(
-                    "{} cannot be read, so this node does not look for backups that it needs. Delete it if it needs none",
+                    "{} cannot be read, so this node does not look for backups that it needs."
+                            + " If data is missing, restore a backup. Otherwise delete the file.",
                     file,
                     e);
             return new ReplacementFile(file, Optional.empty());

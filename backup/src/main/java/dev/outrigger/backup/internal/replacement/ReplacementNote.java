@@ -91,18 +91,18 @@ public record ReplacementNote(
 
     /** Returns why a node that has found backups of its own writer is degraded. */
     String cause() {
-        return "this node may have lost its data: it started with a new state directory at " + ReadableUnits.time(since)
+        return "This node may have lost its data: it started with a new state directory at " + ReadableUnits.time(since)
                 + ", and has found older backups of its writer "
-                + own.orElseThrow().value();
+                + own.orElseThrow().value() + ".";
     }
 
     /** Returns what an operator does about the {@link #cause}. */
     String remedy() {
         List<BackupEntry> ofOwn =
                 backups.stream().filter(backup -> writer(backup).equals(own)).toList();
-        String withoutOne = unreadable > 0 ? "give the node the signing key of these backups, and restore one" : CHOOSE;
+        String withoutOne = unreadable > 0 ? "verify one of these backups to learn why the node cannot read them (often a wrong signing key), and then restore one" : CHOOSE;
         String restore = ofOwn.isEmpty() ? withoutOne : "restore its backup " + describe(ofOwn);
-        return "If data is missing, " + restore + ". Otherwise dismiss the notice with " + dismissRequest;
+        return "If data is missing, " + restore + ". Otherwise dismiss the notice with " + dismissRequest + ", which lets retention delete the older backups.";
     }
 
     /** Returns the notice as whole sentences. */
@@ -125,12 +125,12 @@ public record ReplacementNote(
         if (unreadable > 0) {
             text.add("Backups that this node cannot read: " + unreadable
                     + (own.isPresent()
-                            ? ". Give it the signing key with which they were made."
+                            ? ". Give it the signing key with which they were made. If it has that key, verify one of them to learn the cause."
                             : ". If it replaces the node that made them, give it that node's signing key."));
         }
         own.ifPresent(any -> text.add(
                 "If no data is missing, or you have restored it by hand and deleted the empty backups, dismiss this notice with "
-                        + dismissRequest + "."));
+                        + dismissRequest + ". Retention may then delete the older backups."));
         return text.add("This node started with a new state directory at " + ReadableUnits.time(since)
                         + ", so the backups that it has made since then may be empty.")
                 .toString();

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +90,7 @@ public final class ReplacementSearch {
         Optional<ReplacementState> state = replacement.stateOfNote();
         return searches.stream()
                 .filter(search -> state.isPresent() && !state.get().clear().contains(search.location))
-                .flatMap(search -> search.doubt.map(why -> search.location + " " + why).stream())
+                .flatMap(search -> search.doubt.map(why -> Sentences.join("The location " + search.location + " " + why)).stream())
                 .toList();
     }
 
@@ -221,9 +222,9 @@ public final class ReplacementSearch {
 
         private static String reason(Throwable failure) {
             if (failure instanceof IOException io) {
-                return ": " + Repositories.describe(io);
+                return ". " + Repositories.describe(io);
             }
-            return failure instanceof RejectedRequestException ? ": " + failure.getMessage() : "";
+            return failure instanceof RejectedRequestException ? ". " + failure.getMessage() : ". The node tries again by itself.";
         }
 
         private void settleToolRestores() throws IOException, RejectedRequestException {

@@ -122,7 +122,7 @@ public record ReplacementState(
         try {
             if (json.longValue("format_version") != FORMAT_VERSION) {
                 throw new IOException(
-                        "format_version: " + json.longValue("format_version") + " (expected: " + FORMAT_VERSION + ")");
+                        "A later version has written the state of the replacement notice. Upgrade this node.");
             }
             return new ReplacementState(
                     Instant.parse(json.string("since")),
@@ -135,7 +135,7 @@ public record ReplacementState(
                                     new BackupId(last.string("backup_id")),
                                     parse(last, "tables", TableName::new))));
         } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
-            throw new IOException("the state of a replacement is malformed: " + e.getMessage(), e);
+            throw new IOException("The state of the replacement notice is damaged.", e);
         }
     }
 

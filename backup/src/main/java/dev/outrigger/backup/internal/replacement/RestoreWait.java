@@ -8,6 +8,7 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,15 +97,16 @@ public final class RestoreWait {
                 search.note().filter(found -> found.own().isPresent());
         if (note.isPresent()) {
             record(false, since);
-            return Optional.of(note.get().cause() + ". " + note.get().remedy());
+            return Optional.of(Sentences.join(note.get().cause(), note.get().remedy()));
         }
         if (searched || unsearched.isEmpty()) {
             record(true, since);
             return Optional.empty();
         }
         return Optional.of(
-                "this node has a new state directory, and does not know yet whether it must restore a backup: "
-                        + String.join("; ", unsearched));
+                Sentences.join(
+                "This node has a new state directory, and does not know yet whether it must restore a backup",
+                String.join(" ", unsearched)));
     }
 
     private void record(boolean isSearched, Instant since) {
@@ -123,7 +125,7 @@ public final class RestoreWait {
             }
             DurableFile.forceDirectory(file.toAbsolutePath().resolveSibling(""));
         } catch (IOException e) {
-            LOG.warn("{} cannot be changed, so the next start may not know whether to wait for a restore", file, e);
+            LOG.warn("{} cannot be changed, so the next start may not know whether to wait for a restore. Check the state directory.", file, e);
         }
     }
 }

@@ -137,11 +137,11 @@ final class ToolRestoreHolds {
         } catch (BadManifestException e) {
             inDoubt.add(restore.restore());
             LOG.warn(
-                    "Backup {} at {} keeps its hold, although the backup tool has restored it: this node cannot read it."
-                            + " Start the node with the signing key of that backup",
+                    "Backup {} at {} stays protected from deletion, although the backup tool has restored it, because this node"
+                            + " cannot read its manifest. {}",
                     restore.backup().clientId(),
                     repository.location(),
-                    e);
+                    e.getMessage());
             return Optional.empty();
         }
     }

@@ -12,6 +12,7 @@ import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -63,7 +64,8 @@ public final class ToolRestores {
             return new ToolRestores(file, ToolRestoreState.NONE);
         } catch (IOException | JsonFormatException e) {
             LOG.warn(
-                    "{} cannot be read, so this node has forgotten what the backup tool has restored. Delete the file",
+                    "{} cannot be read, so this node has forgotten what the backup tool has restored."
+                            + " Let the user of this process read it, or delete it if it is damaged.",
                     file,
                     e);
             return new ToolRestores(file, ToolRestoreState.NONE);
@@ -102,7 +104,7 @@ public final class ToolRestores {
         try {
             save();
         } catch (IOException e) {
-            LOG.warn("{} cannot be written. The node tries again when its state directory has space", file, e);
+            LOG.warn("{} The node tries again by itself.", IoCause.of(e).explain("Cannot write " + file), e);
         }
     }
 

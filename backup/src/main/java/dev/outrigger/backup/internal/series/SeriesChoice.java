@@ -150,17 +150,17 @@ public final class SeriesChoice {
     }
 
     private static String warning(Expiry expiry) {
-        return "the store announces that "
+        return "The store announces that "
                 + expiry.rule()
                         .map(rule -> "the lifecycle rule '" + rule + "'")
                         .orElse("a lifecycle rule without an id")
                 + " deletes files of the last backup"
                 + expiry.date().map(date -> " on " + date).orElse("")
-                + ", so backups share no pieces. Let lifecycle rules expire only noncurrent versions, and let the retention rule"
+                + ", so each backup uploads all data again. Let lifecycle rules expire only noncurrent versions, and let the retention rule"
                 + " delete backups. Ceph also announces rules for noncurrent versions: if no rule of the bucket"
                 + " expires current objects, "
                 + (expiry.rule().isPresent() ? "" : "give the rule an id and ")
-                + "set s3-ignored-lifecycle-rule to that id";
+                + "set s3-ignored-lifecycle-rule to that id.";
     }
 
     /** No piece of a series is removed while a member is unfinished, so each further member would stay too. */

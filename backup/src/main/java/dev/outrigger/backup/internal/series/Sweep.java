@@ -15,6 +15,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -98,7 +99,7 @@ public final class Sweep {
             if (!e.isPermanent()) {
                 throw e;
             }
-            control.log("no piece is removed, since pieces/ cannot be listed: " + e.describe());
+            control.log(Sentences.join("No unused file is removed from pieces/, since it cannot be listed", e.describe()));
         }
         run(all, deleted);
     }
@@ -204,7 +205,7 @@ public final class Sweep {
         } catch (BadManifestException e) {
             logStop(
                     member,
-                    "has an unreadable manifest; check that this node may read it, and delete that backup if it stays so");
+                    "has a manifest that this node cannot read; verify that backup to learn why");
             return false;
         }
     }
@@ -218,8 +219,9 @@ public final class Sweep {
         }
         logStop(member, "has neither a manifest nor a lock");
         LOG.warn(
-                "No piece of series {} at {} is removed, because backup {} has neither a manifest nor a lock. An older release or"
-                        + " a person has removed it. When the series has no backup left, remove {}/{}* by hand",
+                "The unused data of the incremental series {} at {} is not removed, because backup {} has neither a manifest"
+                        + " nor a lock. An older release or a person has removed it. When no listed backup has that series"
+                        + " any more, remove {}/{}* by hand.",
                 member.series(),
                 repository.location(),
                 member.id(),

@@ -41,7 +41,7 @@ final class ChangeStoppages {
         }
         if (tables.size() > MAX_NAMED) {
             found.add(new Stoppage(
-                    "immutable files have changed in " + tables.size() + " tables in all",
+                    "Immutable files have changed in " + tables.size() + " tables in all",
                     listRequest() + " lists all tables"));
         }
         return found;
@@ -56,7 +56,7 @@ final class ChangeStoppages {
                 .orElse(table.records().get(0));
         String what = changes.read(context.writer(), name)
                 .map(this::describe)
-                .orElseGet(() -> "immutable files of table " + table.name() + " have changed, but their record "
+                .orElseGet(() -> "Immutable files of table " + table.name() + " have changed, but their record "
                         + name.file() + " at " + repository.location() + " cannot be read");
         int records = table.records().size();
         return what + ". "
@@ -69,8 +69,8 @@ final class ChangeStoppages {
     private String describe(ChangeRecord record) {
         ChangedFiles files = record.files();
         String named = files.paths().isEmpty()
-                ? (record.count() == 1 ? "an immutable file" : record.count() + " immutable files")
-                : (record.count() == 1 ? "the immutable file " : "the immutable files ")
+                ? (record.count() == 1 ? "An immutable file" : record.count() + " immutable files")
+                : (record.count() == 1 ? "The immutable file " : "The immutable files ")
                         + some(files.paths(), record.count());
         return named + " of table " + files.table() + ", shard " + files.shard()
                 + (record.count() == 1 ? ", has" : ", have") + " changed on node "

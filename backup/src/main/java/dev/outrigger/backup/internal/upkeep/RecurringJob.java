@@ -49,17 +49,17 @@ record RecurringJob(String type, String name, Location location, int failures, O
         for (BackupPolicy policy : policies.policies()) {
             Location at = Location.parse(policy.location());
             if (policies.retention(at).isPresent()) {
-                all.add(new RecurringJob(GcTask.TYPE, "retention", at, 1, Optional.empty()));
+                all.add(new RecurringJob(GcTask.TYPE, "Retention", at, 1, Optional.empty()));
             }
             Optional<Schedule> verifications = ScheduledJob.Kind.SCRUB.scheduleIn(policy);
             if (verifications.isPresent()) {
                 all.add(new RecurringJob(
-                        VerifyTask.TYPE_OF_ALL, "the scheduled verification", at, SCHEDULED_FAILURES, verifications));
+                        VerifyTask.TYPE_OF_ALL, "The scheduled verification", at, SCHEDULED_FAILURES, verifications));
             }
             Optional<Schedule> rehearsals = ScheduledJob.Kind.PROVE.scheduleIn(policy);
             if (rehearsals.isPresent()) {
                 all.add(new RecurringJob(
-                        RehearsalTask.TYPE, "the scheduled test restore", at, SCHEDULED_FAILURES, rehearsals));
+                        RehearsalTask.TYPE, "The scheduled test restore", at, SCHEDULED_FAILURES, rehearsals));
             }
         }
         return all;
@@ -72,8 +72,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
                         .findFirst()
                         .map(job -> new Stoppage(
                                 name + " at " + location + " has waited for more than " + MAX_OUTAGE.toHours()
-                                        + " hours: " + job.lastError().orElseThrow(),
-                                "Repair the cause; job " + job.id() + " then continues by itself")));
+                                        + " hours. " + job.lastError().orElseThrow(),
+                                "Job " + job.id() + " continues by itself when the cause is repaired")));
     }
 
     Stream<Task> unfinished(Collection<Task> newestFirst) {
@@ -104,9 +104,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
         }
         return Optional.of(new Stoppage(
                 name + " at " + location + " has failed each time on this node since "
-                        + since.truncatedTo(ChronoUnit.SECONDS) + ": "
-                        + newest.lastError().orElse("the log has the reason"),
-                "Repair the cause. Then send " + names.adminRequest("POST", "/jobs/" + newest.id() + "/retry")
+                        + since.truncatedTo(ChronoUnit.SECONDS) + ". " + newest.lastError().orElse("The log has the reason"),
+                "When the cause is repaired, send " + names.adminRequest("POST", "/jobs/" + newest.id() + "/retry")
                         + ", or wait for the next scheduled job"));
     }
 

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.deletion.LostWriter;
 import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.BadManifestException.Kind;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.VerificationName;
@@ -20,6 +21,7 @@ import dev.outrigger.backup.internal.retention.WriterBackups;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,12 +31,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the stoppages that the files at one location show. Only reads. Used by one thread, once. */
 final class Survey {
 
     /** One hold is what a lost disk leaves until the restore, and the note of the replacement tells of it. */
     private static final int MAX_HOLDS = 1;
+
+    private static final String REMEDY_FOR_DAMAGE = "Put back an intact copy of that manifest. If there is none, make a new"
+            + " backup, and then delete the damaged one with last=true, which skips the check for the last copy of a table.";
 
     private final JobServices services;
     private final BackupContext context;
@@ -85,8 +91,7 @@ final class Survey {
             if (hasRule || hasKnownDamage()) {
                 addUnreadable(
                         hasRule
-                                ? "retention deletes nothing"
-                                : "the node cannot tell whether damaged backups were replaced",
+                                ? "Retention deletes nothing" : "The node cannot tell whether damaged backups were replaced",
                         String.valueOf(e.getMessage()));
             }
         }
@@ -107,13 +112,14 @@ final class Survey {
         return repository.verifications().of(ids).values().stream().anyMatch(VerificationName::anyDamaged);
     }
 
-    private void addUnreadable(String effect, String reason) {
-        found.add(
-                new Stoppage(
-                        effect + " at " + location + ", since it cannot read " + reason,
-                        reason.contains(StoredManifests.NOT_RETURNED)
-                                ? "Repair what the store reports: that backup may be intact. Delete it only if its manifest is lost for good"
-                                : "Give the node the key that has signed that backup, or let it accept unsigned backups. If the manifest is broken, delete that backup with last=true"));
+    /** The message has the remedy of its kind, which belongs into the action. */
+    private void addUnreadable(String effect, String message) {
+        Optional<Kind> kind = Stream.of(Kind.values()).filter(each -> message.endsWith(each.remedy())).findFirst();
+        String reason = message.substring(0, message.length() - kind.map(Kind::remedy).orElse("").length());
+        found.add(new Stoppage(
+                Sentences.join(effect + " at " + location + ", because a manifest cannot be read", reason),
+                kind.map(known -> known == Kind.MALFORMED ? REMEDY_FOR_DAMAGE : known.remedy())
+                        .orElse("Repair what the store reports: that backup may be intact. Delete it only if its manifest is lost for good")));
     }
 
     private void findDamage(List<WriterBackup> backups) {
@@ -123,7 +129,7 @@ final class Survey {
                     ? "a good copy of table " + damaged.tables().get(0)
                     : "good copies of all its tables";
             found.add(new Stoppage(
-                    "backup " + id + " at " + location + " is damaged, and no newer backup has " + what,
+                    "Backup " + id + " at " + location + " is damaged, and no newer backup has " + what,
                     "Back up all tables to that location, and send "
                             + Repositories.withLocation(context.request("PUT", "/dropped-tables/TABLE"), location)
                             + " for each one that is gone on purpose. "
@@ -139,10 +145,10 @@ final class Survey {
                 .count();
         if (holds > MAX_HOLDS) {
             found.add(new Stoppage(
-                    "retention holds old backups at " + location + " for each of " + holds
-                            + " starts with a new state directory",
-                    "Put the state directory on a disk that outlasts a restart. If the node has all its data and you have deleted its empty backups, release the holds with "
-                            + context.dismissRequest()));
+                    "The node has started " + holds + " times with a new state directory, so retention keeps old backups at "
+                            + location + " for each of these starts",
+                    "Put the state directory on a disk that outlasts a restart. If the node has all its data and you have deleted its empty backups, send " + context.dismissRequest()
+                            + ", which lets retention delete those old backups"));
         }
     }
 
@@ -151,14 +157,14 @@ final class Survey {
             for (KeepSettings.Forgotten each : settings.forgotten(repository, context.writer())) {
                 String key = each.setting().key();
                 found.add(new Stoppage(
-                        "this node was started without " + key + ", so the recorded value " + each.recorded()
+                        "This node was started without " + key + ", so the recorded value " + each.recorded()
                                 + " goes on keeping backups at " + location,
                         "Start the node with " + key + "=" + each.recorded() + " again, or " + ifRemoved(each)
                                 + furtherRemedy));
             }
         } catch (UnreadableKeepRecordException e) {
             found.add(new Stoppage(
-                    "retention deletes nothing at " + location + ", since " + e.getMessage(),
+                    Sentences.join("Retention deletes nothing at " + location, String.valueOf(e.getMessage())),
                     UnreadableKeepRecordException.REMEDY));
         }
     }
@@ -183,9 +189,9 @@ final class Survey {
         if (lock.isPresent() && repository.manifests().state(id) == StoredManifests.State.ABSENT) {
             LostWriter.find(context, repository, jobs, lock.get())
                     .ifPresent(lost -> found.add(new Stoppage(
-                            "the unfinished backup " + id.clientId() + " at " + location + " keeps "
-                                    + (lock.get().lock().isPresent() ? "all pieces of its series" : "its files")
-                                    + " from being removed: " + lost.evidence(),
+                            "The unfinished backup " + id.clientId() + " at " + location + " keeps "
+                                    + (lock.get().lock().isPresent() ? "the unused data of its incremental series" : "its files")
+                                    + " from being removed. " + lost.evidence(),
                             lost.remedy())));
         }
     }

@@ -13,6 +13,7 @@ import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
+import dev.outrigger.text.Sentences;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,11 +95,8 @@ public final class UpkeepCheck implements HealthCheck {
         stoppages.addAll(checkJobs());
         HealthResult result = stoppages.isEmpty()
                 ? HealthResult.healthy()
-                : HealthResult.unhealthy(stoppages.stream().map(Stoppage::cause).collect(Collectors.joining("; ")))
-                        .withAction(stoppages.stream()
-                                .map(Stoppage::remedy)
-                                .distinct()
-                                .collect(Collectors.joining(". ")));
+                : HealthResult.unhealthy(Sentences.join(stoppages.stream().map(Stoppage::cause).toArray(String[]::new)))
+                        .withAction(Sentences.join(stoppages.stream().map(Stoppage::remedy).distinct().toArray(String[]::new)));
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
     }
 

@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
@@ -71,7 +72,7 @@ public final class BackupVerifier {
         } catch (InterruptedIOException e) {
             throw e;
         } catch (IOException e) {
-            control.log("the size of the backups is unknown: " + Repositories.describe(e));
+            control.log(Sentences.join("The size of the backups is unknown", Repositories.describe(e)));
         }
     }
 
@@ -109,8 +110,7 @@ public final class BackupVerifier {
         Map<VerificationName, VerificationResult> standing =
                 result.decrypted() ? Map.of() : damageFoundWithKey(earlier);
         if (result.isFine() && !standing.isEmpty()) {
-            control.log("backup " + result.id()
-                    + " has the right hashes, but stays damaged until a node with its key has verified it");
+            control.log("Backup " + result.id() + " has the right hashes, but stays damaged until a node with its private key has verified it.");
             return new Verified(standing.values().iterator().next(), false, true, List.of());
         }
         ResultWriter writer = new ResultWriter(context, repository, control);

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.archive.tar.Digests;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.pieces.Piece;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
@@ -77,8 +77,8 @@ final class ReadPieces implements AutoCloseable {
         } catch (IOException e) {
             close();
             if (!(e instanceof ClosedByInterruptException)) {
-                control.log("shared pieces are read again for each backup, since the state directory cannot hold"
-                        + " the list of those that were read: " + Repositories.describe(e));
+                control.log(IoCause.of(e).explain("The verification reads shared files again for each backup, since it cannot"
+                        + " write its list to the state directory"));
             }
             return true;
         }

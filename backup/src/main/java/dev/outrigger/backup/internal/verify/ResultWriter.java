@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.verify;
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.PieceName;
@@ -16,6 +17,7 @@ import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
@@ -69,7 +71,7 @@ public final class ResultWriter {
             search(series, reason);
         } catch (StoreException e) {
             // An old file that times out for ever must not prevent the new backup.
-            LOG.warn("Series {} has damage that could not be recorded; verify its backups: {}", series, reason, e);
+            LOG.warn("The incremental series {} has damage that could not be recorded. {} Verify its backups.", series, BackupFile.sentence(reason), e);
         }
     }
 
@@ -169,18 +171,25 @@ public final class ResultWriter {
     }
 
     void logDamage(VerificationResult result) {
-        String damage = result.missing() + " files missing, " + result.corrupt() + " corrupt"
-                + (result.hasDoubt() ? " or unreadable" : "");
-        control.log("backup " + result.id() + " is damaged: " + damage);
-        LOG.warn("Backup {} is damaged: {}", result.id(), damage);
+        String damage = "Backup " + result.id() + " is damaged: " + result.missing() + " of its files "
+                + (result.missing() == 1 ? "is" : "are") + " missing, and " + result.corrupt() + " corrupt"
+                + (result.hasDoubt() ? " or unreadable." : ".");
+        // A manifest that this node refuses may be intact, and its finding has the remedy.
+        String remedy = result.outcome() == Outcome.UNREADABLE
+                ? ""
+                : result.hasDoubt()
+                        ? "Let the store return the unreadable files, and verify the backup again."
+                        : "Make a new backup, and find out what has changed or removed files at " + repository.location();
+        control.log(Sentences.join(damage, remedy));
+        LOG.warn("{}", Sentences.join(damage, remedy));
         result.findings().stream()
                 .limit(MAX_LOGGED)
                 .forEach(finding -> LOG.warn(
-                        "Backup {}: file {} is {}: {}",
+                        "Backup {}: file {} is {}. {}",
                         result.id(),
                         finding.file(),
                         finding.isDoubt() ? "in doubt" : finding.state().label(),
-                        finding.reason()));
+                        BackupFile.sentence(finding.reason())));
     }
 
     /** Throws a failure that may pass. */
@@ -193,9 +202,9 @@ public final class ResultWriter {
 
     private void reportNotStored(VerificationResult result, IOException e) {
         storedAll = false;
-        control.log("the result for backup " + result.id() + " could not be stored: " + Repositories.describe(e));
+        control.log(Sentences.join("The result for backup " + result.id() + " could not be stored", Repositories.describe(e)));
         LOG.warn(
-                "The result of the verification of backup {} could not be stored; other nodes do not know it",
+                "The result of the verification of backup {} could not be stored, so other nodes do not know it.",
                 result.id(),
                 e);
     }

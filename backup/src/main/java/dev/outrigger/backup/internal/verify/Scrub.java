@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.verify.ScrubPlan.Backup;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -221,7 +222,7 @@ public final class Scrub {
             add(backup, verified);
             listener.accept(verified);
         } catch (RejectedRequestException e) {
-            control.log("backup " + id + " is none any more"); // A tombstone, or deleted since the scrub started.
+            control.log("Backup " + id + " is skipped, since it was deleted or aborted."); // A tombstone, or deleted since the scrub started.
             if (!verifier.hasBegun(id)) {
                 totalBytes -= backup.rawBytes();
                 totalShards -= backup.shards();
@@ -232,11 +233,11 @@ public final class Scrub {
         } catch (IOException e) {
             if (e instanceof StoreException store && store.kind() == StoreException.Kind.ARCHIVED) {
                 archived.add(id);
-                control.log("backup " + id + " is archived, and was passed over");
+                control.log("Backup " + id + " is skipped, since the store has archived it. Thaw its files to verify it.");
                 return;
             }
             failures.add(e);
-            control.log("backup " + id + " could not be read: " + Repositories.describe(e));
+            control.log(Sentences.join("Backup " + id + " could not be read", Repositories.describe(e)));
             // Backups share pieces, so any number of them may fail in a row while the store works.
             if (!storeAnswers()) {
                 throwFirst();

@@ -43,8 +43,8 @@ public final class CachingSigner extends ManifestSigner {
     }
 
     @Override
-    void verify(byte[] document, boolean hasSignature) throws BadManifestException {
-        signer.verify(document, hasSignature);
+    void verify(byte[] document, boolean hasSignature, String subject) throws BadManifestException {
+        signer.verify(document, hasSignature, subject);
     }
 
     @Override

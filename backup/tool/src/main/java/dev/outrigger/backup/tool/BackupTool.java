@@ -39,6 +39,8 @@ public final class BackupTool {
 
     static final String NAME = "outrigger-backup-tool";
 
+    private static final String COMMANDS = "list, show, verify, extract or restore";
+
     // Filled by methods. In a field, the values behind the command would replace those before it.
     private final Set<String> keyFiles = new LinkedHashSet<>();
     private final Set<String> identityFiles = new LinkedHashSet<>();
@@ -161,16 +163,16 @@ public final class BackupTool {
                 && !unmatched.getUnmatched().isEmpty()) {
             String first = unmatched.getUnmatched().get(0);
             if (unmatched.isUnknownOption()) {
-                message = "unknown option: " + first.split("=", -1)[0];
+                message = "There is no option " + first.split("=", -1)[0];
             } else if (failure.getCommandLine().getParent() == null) {
-                message = "unknown command: " + first + " (expected: list, show, verify, extract or restore)";
+                message = "There is no command " + first + ". Use " + COMMANDS;
             } else {
-                message = "too many arguments; put a path with spaces into quotes";
+                message = "There are too many arguments. Put a path with spaces into quotes";
             }
         }
         return new ToolException(
                 ExitCode.USAGE,
-                message + ". See " + failure.getCommandLine().getCommandSpec().qualifiedName() + " --help");
+                message + ". See '" + failure.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
     }
 
     private void execute(CommandLine line, Invocation invocation, Output output, Consumer<String> steps)
@@ -187,7 +189,7 @@ public final class BackupTool {
             line.getUsageMessage(Ansi.OFF).lines().forEach(output::line);
             if (!help) {
                 throw new ToolException(
-                        ExitCode.USAGE, "no command (expected: list, show, verify, extract or restore)");
+                        ExitCode.USAGE, "No command is given. Use " + COMMANDS + ".");
             }
         }
     }
@@ -197,7 +199,7 @@ public final class BackupTool {
         output.fields(fields -> fields.field("location", location.toString()));
         return new LazyLocation(location, use -> {
             KeyArguments keys = KeyArguments.read(keyFiles, identityFiles, variables, invocation);
-            keys.identities().notes().forEach(note -> output.note(note + "."));
+            keys.identities().notes().forEach(output::note);
             try (ReadOnlyStores stores = new ReadOnlyStores(
                     Optional.ofNullable(endpoint).or(variables::s3Endpoint),
                     Optional.ofNullable(region).or(variables::s3Region),

@@ -60,8 +60,8 @@ final class EmptyLocation {
         if (VARIABLE.matcher(at.location().toString()).find()) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    "LOCATION: " + at.location() + " has a variable that was not expanded (expected: its value;"
-                            + " Kubernetes expands only $(NAME), and only if this container has that variable)");
+                    "The location " + at.location() + " has a variable that was not expanded. Give its value."
+                            + " Kubernetes expands only $(NAME), and only if this container has that variable.");
         }
     }
 
@@ -92,7 +92,7 @@ final class EmptyLocation {
                             + Wording.count(backups.size(), "backup") + " of "
                             + Wording.names(writers, Wording.MAX_NAMES)
                             + ". Correct --writer, or replace it with an id that the command list shows."
-                            + " If this node is new, give it a location of its own");
+                            + " If this node is new, give it a location of its own.");
         }
     }
 
@@ -110,8 +110,8 @@ final class EmptyLocation {
             if (isRefused(repository, id) && !isRefused(at.withoutKey(), id)) {
                 throw new ToolException(
                         ExitCode.SIGNATURE,
-                        "the lock of the unfinished backup " + id.clientId() + " is not signed with this key. Check "
-                                + at.signingKeySource());
+                        "The lock of the unfinished backup " + id.clientId() + " is not signed with this key. Check "
+                                + at.signingKeySource() + ".");
             }
         }
     }
@@ -152,7 +152,7 @@ final class EmptyLocation {
         return new ToolException(
                 ExitCode.DAMAGED,
                 at.location() + " has files of backups whose manifests are missing, such as " + name
-                        + ". Put the manifests back. To start without data, use an empty location");
+                        + ". Put the manifests back. To start without data, use an empty location.");
     }
 
     private void requireNoneBelow() throws IOException {
@@ -162,7 +162,7 @@ final class EmptyLocation {
                     ExitCode.NOT_FOUND,
                     at.location() + " has no backups, but there are some below it, at "
                             + Wording.names(below.locations(), Wording.MAX_NAMES)
-                            + ". Give the location to which the node backs up");
+                            + ". Give the location to which the node backs up.");
         }
     }
 }

@@ -42,7 +42,7 @@ final class ExtractCommand extends LocationCommand {
     @Override
     void run(OpenLocation at, Output output, Invocation invocation) throws IOException {
         if (file != null && !selection.isShard()) {
-            throw new ToolException(ExitCode.USAGE, "--file needs --table and --shard; show --files lists them");
+            throw new ToolException(ExitCode.USAGE, "--file needs --table and --shard. The command 'show --files' lists them.");
         }
         Path directory = new TypedPaths(invocation).path("--to", to);
         try {
@@ -51,7 +51,7 @@ final class ExtractCommand extends LocationCommand {
         } catch (StoreException e) {
             throw e;
         } catch (IOException e) { // Each failure of the location has the other type.
-            throw ToolException.unwritable(directory, e, "correct it, or use another directory");
+            throw ToolException.unwritable(directory, e, "Then run the command again, or use another directory in --to.");
         }
     }
 
@@ -81,7 +81,7 @@ final class ExtractCommand extends LocationCommand {
         } catch (BadManifestException | StoreException e) {
             output.note(
                     "Empty directories may be missing, and the files are private and not executable:"
-                            + " the metadata of the table lists directories and modes, and cannot be read. verify --table tells why.");
+                            + " the metadata of the table lists directories and modes, and cannot be read. The command verify tells why.");
             return Optional.empty();
         }
     }

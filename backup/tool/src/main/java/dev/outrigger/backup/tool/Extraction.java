@@ -78,7 +78,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
 
     /** Refuses a directory that is not empty, or is in the location by any name. Writes nothing. */
     static void requireUsable(Path directory, Location location) throws IOException {
-        String name = "--to: " + TypedPaths.show(directory);
+        String name = "The directory " + TypedPaths.show(directory) + " (--to)";
         Path existing = directory;
         while (!Files.exists(existing, NOFOLLOW_LINKS) && existing.getParent() != null) {
             existing = existing.getParent();
@@ -86,16 +86,16 @@ final class Extraction implements PartReceiver, AutoCloseable {
         if (!Files.isDirectory(existing)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    "--to: " + TypedPaths.show(existing) + " is no directory (expected: an empty or new one)");
+                    TypedPaths.show(existing) + " is no directory. Give an empty or new directory in --to.");
         }
         requireOutside(directory, existing, location);
         if (Files.exists(directory.resolve(MARKER))) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    name + " has an extraction that runs or is incomplete (expected: an empty or new directory)");
+                    name + " has an extraction that runs or is incomplete. Wait for it, or give an empty or new directory.");
         }
         if (Files.exists(directory) && !isEmpty(directory)) {
-            throw new ToolException(ExitCode.USAGE, name + " is not empty (expected: an empty or new directory)");
+            throw new ToolException(ExitCode.USAGE, name + " is not empty. Give an empty or new directory.");
         }
     }
 
@@ -111,8 +111,8 @@ final class Extraction implements PartReceiver, AutoCloseable {
                 if (Files.isSameFile(above, source.directory())) {
                     throw new ToolException(
                             ExitCode.USAGE,
-                            "--to: " + TypedPaths.show(directory)
-                                    + " is in the location, to which the tool never writes (expected: a directory elsewhere)");
+                            "The directory " + TypedPaths.show(directory)
+                                    + " (--to) is in the location of the backups, to which the tool never writes. Give a directory elsewhere.");
                 }
             }
         }
@@ -244,18 +244,27 @@ final class Extraction implements PartReceiver, AutoCloseable {
             output.fields(json -> json.field("files", files));
             output.line("Extracted and verified " + Wording.count(files, "file") + " of "
                     + Wording.count(wholeShards, "shard") + ":");
-            String shard = parts.size() == 1
-                    ? parts.get(0).shard().map(only -> "/" + only.id()).orElse("")
-                    : "";
-            tables().forEach(table -> output.line("  " + TypedPaths.show(tableDirectory(table, "")) + shard));
+            tables().forEach(table -> output.line("  " + whereFilesAre(table)));
         }
+    }
+
+    /** Names the directory of a single shard, since that is the one to give to an engine. */
+    private String whereFilesAre(TableName table) {
+        List<ManifestShard> shards = parts.stream()
+                .filter(part -> part.table().name().equals(table))
+                .flatMap(part -> part.shard().stream())
+                .toList();
+        String path = TypedPaths.show(tableDirectory(table, ""));
+        return shards.size() == 1
+                ? path + "/" + shards.get(0).id()
+                : path + (shards.isEmpty() ? "" : " (with a subdirectory for each shard)");
     }
 
     private void deliverFile(String path) throws IOException {
         if (!fileFound) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    "--file: '" + path + "' (expected: a file of the shard, as show --files lists it)");
+                    "The shard has no file '" + path + "'. Give --file a path as 'show --files' lists it.");
         }
         BackupPart shard = parts.get(0);
         Path root = shardDirectory(shard, INCOMPLETE);

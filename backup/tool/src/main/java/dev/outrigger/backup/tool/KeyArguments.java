@@ -19,7 +19,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
     static final String IDENTITY = "--identity-file";
 
     private static final String STANDARD_INPUT = "-";
-    private static final String NOT_GIVEN = "not given";
+    private static final String NOT_GIVEN = "is not given";
 
     /**
      * The keys that check signatures.
@@ -42,7 +42,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
         if (arguments.stream().anyMatch(KeyFile::isPrivateKey)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    "an argument is a private key (expected: " + IDENTITY + " with the name of its file)");
+                    "An argument is a private key. Put the key into a file, and give its name with " + IDENTITY + ".");
         }
     }
 
@@ -56,7 +56,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
             throw new ToolException(
                     ExitCode.USAGE,
                     SIGNING_KEY + " and " + IDENTITY
-                            + " both read the standard input (expected: a file for one of them)");
+                            + " both read the standard input. Give a file for one of them.");
         }
         try {
             return new KeyArguments(
@@ -107,7 +107,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
         try {
             return new Decrypting(parse(List.of(file.get().read())), source, NOT_GIVEN);
         } catch (FileNotFoundException e) {
-            return new Decrypting(Identities.NONE, source, "its file does not exist");
+            return new Decrypting(Identities.NONE, source, "names a file that does not exist");
         }
     }
 
@@ -123,7 +123,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
             String name = name(option, contents.size(), files.size());
             contents.add(
                     file.equals(STANDARD_INPUT)
-                            ? KeyFile.read(name + ": the standard input", invocation.in())
+                            ? KeyFile.read("the standard input (" + name + ")", invocation.in())
                             : new KeyFile(name, paths.path(name, file), invocation.directory()).read());
         }
         return contents;
@@ -131,6 +131,6 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
 
     /** Returns how a message names one use of an option. */
     private static String name(String option, int index, int count) {
-        return count == 1 ? option : option + " (" + (index + 1) + " of " + count + ")";
+        return count == 1 ? option : option + " " + (index + 1) + " of " + count;
     }
 }

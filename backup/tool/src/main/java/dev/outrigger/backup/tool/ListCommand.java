@@ -119,7 +119,7 @@ final class ListCommand extends LocationCommand {
         }
         try {
             repository.manifests().read(backup.id());
-            return new Row(backup, "unread", NOT_CHECKED, Optional.of("the manifest has just changed; list again"));
+            return new Row(backup, "unread", NOT_CHECKED, Optional.of("The manifest has just changed. Run the command again."));
         } catch (BadManifestException e) {
             String status = e.kind() == BadManifestException.Kind.NEWER_FORMAT
                     ? "newer_format"
@@ -244,8 +244,9 @@ final class ListCommand extends LocationCommand {
         if (unread > 0) {
             throw new ToolException(
                     ExitCode.STORE,
-                    "the store has not returned " + Wording.count(unread, "manifest")
-                            + ", so the list may lack the best backup");
+                    "The store has not returned " + Wording.count(unread, "manifest")
+                            + ", so the list may lack the best backup. "
+                            + ToolException.reword(all.stream().flatMap(backup -> backup.error().stream()).findFirst().orElseThrow()));
         }
         List<Row> checked = rows.stream()
                 .filter(row -> !row.signature().equals(NOT_CHECKED))
@@ -257,7 +258,7 @@ final class ListCommand extends LocationCommand {
                 at.repository().manifests().read(newest);
             } catch (BadManifestException e) {
                 ToolException refusal = at.refusal(newest, e);
-                throw new ToolException(refusal.code(), "the key fits no listed backup: " + refusal.getMessage());
+                throw new ToolException(refusal.code(), "The key fits no listed backup. " + refusal.getMessage());
             }
         }
     }

@@ -53,7 +53,7 @@ final class Objections {
 
     private Objection unusable(PastBackup backup, BadManifestException refusal) throws IOException {
         ToolException failure = at.refusal(backup.id(), refusal);
-        String doubt = backup.sequence() == PastBackup.UNKNOWN ? ". No index has it, so it may be the newest" : "";
+        String doubt = backup.sequence() == PastBackup.UNKNOWN ? " No index has it, so it may be the newest." : "";
         return new Objection(failure.code(), "unusable manifest", failure.getMessage() + doubt);
     }
 
@@ -62,10 +62,10 @@ final class Objections {
                 .map(loss -> new Objection(
                         ExitCode.NEEDS_ID,
                         "may be empty",
-                        name(backup) + " may be empty, because the node made it after it had lost its disk, and "
+                        subject(backup) + " may be empty, because the node made it after it had lost its disk, and "
                                 + (WriterListing.isRestored(loss)
                                         ? "before it was restored"
-                                        : "no restore has ended the hold on the older backups")
+                                        : "no older backup has been restored since")
                                 + ". If the node did have its data then, give the id "
                                 + backup.id().clientId()));
     }
@@ -81,7 +81,7 @@ final class Objections {
     private Optional<Objection> damaged(PastBackup backup) {
         return history.listing().isDamaged(backup.id())
                 ? Optional.of(
-                        new Objection(ExitCode.DAMAGED, "damaged", name(backup) + " is damaged, as a node has found"))
+                        new Objection(ExitCode.DAMAGED, "damaged", subject(backup) + " is damaged, as a node has found"))
                 : Optional.empty();
     }
 
@@ -91,7 +91,7 @@ final class Objections {
                 : Optional.of(new Objection(
                         ExitCode.NEEDS_ID,
                         "partial",
-                        name(backup) + " is partial: it lacks " + tables(content.failed())));
+                        subject(backup) + " is partial: it lacks " + tables(content.failed())));
     }
 
     /** A node counts from 1 again if the index is lost. Only then do the times matter. */
@@ -103,7 +103,7 @@ final class Objections {
                 .map(other -> new Objection(
                         ExitCode.NEEDS_ID,
                         "may be older than " + other.id().clientId(),
-                        name(backup) + " has the higher sequence number, but " + name(other)
+                        subject(backup) + " has the higher sequence number, but " + name(other)
                                 + " has the later time, and the index lacks one of them"));
     }
 
@@ -124,7 +124,7 @@ final class Objections {
                 return Optional.of(new Objection(
                         ExitCode.NEEDS_ID,
                         "lacks " + tables(lacking),
-                        name(backup) + " was made on request, and lacks " + tables(lacking) + " of " + name(earlier)));
+                        subject(backup) + " was made on request, and lacks " + tables(lacking) + " of " + name(earlier)));
             }
             if (earlier.content().get().isScheduled()) {
                 break;
@@ -140,6 +140,10 @@ final class Objections {
     private List<PastBackup> before(PastBackup backup) {
         List<PastBackup> all = history.backups();
         return all.subList(all.indexOf(backup) + 1, all.size());
+    }
+
+    private static String subject(PastBackup backup) {
+        return "Backup " + backup.id().clientId();
     }
 
     private static String name(PastBackup backup) {

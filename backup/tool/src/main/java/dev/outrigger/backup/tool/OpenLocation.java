@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -53,20 +54,20 @@ final class OpenLocation {
             return;
         }
         Path directory = file.directory();
-        String name = "LOCATION: " + TypedPaths.show(directory);
+        String name = "The location " + TypedPaths.show(directory);
         try {
             if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {
                 throw new ToolException(
-                        ExitCode.USAGE, name + " is a file (expected: the directory that contains the backups)");
+                        ExitCode.USAGE, name + " is a file. Give the directory that contains the backups.");
             }
         } catch (NoSuchFileException e) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    name + " does not exist (expected: a directory on a mounted disk, or s3://bucket/prefix)");
+                    name + " does not exist. Check the path, and that its disk is mounted. A bucket is written s3://bucket/prefix.");
         } catch (IOException e) {
             throw new ToolException(
                     ExitCode.STORE,
-                    name + ": " + ToolException.reason(e) + " (expected: a directory that this user may read)",
+                    ToolException.explain(name + " cannot be read", e),
                     e);
         }
     }
@@ -96,13 +97,13 @@ final class OpenLocation {
     void requireIdentity(Manifest backup) {
         if (!canRead(backup)) {
             String given = hasIdentities()
-                    ? "only the private key of "
+                    ? "has only the private key of "
                             + String.join(" and ", decrypting.identities().recipients())
                     : decrypting.absence();
             throw new ToolException(
                     ExitCode.KEY_MISSING,
-                    "backup " + backup.id().clientId() + " is encrypted. " + decrypting.source() + ": " + given
-                            + " (expected: a file with " + Wording.privateKey(backup.recipients()) + ")");
+                    "Backup " + backup.id().clientId() + " is encrypted, and " + decrypting.source() + " " + given
+                            + ". Give a file with " + Wording.privateKey(backup.recipients()) + ".");
         }
     }
 
@@ -119,7 +120,7 @@ final class OpenLocation {
                 invocation
                         .err()
                         .println((invocation.terminal() ? "\n" : "") + BackupTool.NAME
-                                + ": the download waits, and then continues where it is: " + reason);
+                                + ": The download waits, and then continues where it is. " + ToolException.reword(reason));
             }
         }));
     }
@@ -163,9 +164,8 @@ final class OpenLocation {
         if (!manifest.status().isBackup()) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    "backup " + id.clientId() + " " + Deletion.describe(manifest)
-                            + "; " + new BackupNames(id).manifest()
-                            + " is its tombstone. The command list shows the backups");
+                    "Backup " + id.clientId() + " " + Deletion.describe(manifest) + ". The file " + new BackupNames(id).manifest()
+                            + " only records that. Choose another backup from those that the command list shows.");
         }
         reportSignature(id);
         return manifest;
@@ -202,13 +202,13 @@ final class OpenLocation {
         if (repository().locks().isLocked(id)) {
             return new ToolException(
                     ExitCode.NOT_FOUND,
-                    "backup " + id.clientId()
-                            + " is unfinished: it is being written, or its node has ended. It cannot be read; use another one");
+                    "Backup " + id.clientId()
+                            + " is unfinished: it is being written, or its node has ended. Wait for it, or use another backup.");
         }
         reportBackupsBelow();
         return new ToolException(
                 ExitCode.NOT_FOUND,
-                "ID: '" + id + "' (expected: a backup at " + location + "). The command list shows them");
+                "There is no backup '" + id + "' at " + location + ". Check the location, and give an id that the command list shows.");
     }
 
     BackupsBelow reportBackupsBelow() throws IOException {
@@ -229,22 +229,24 @@ final class OpenLocation {
         String backup = "backup " + id.clientId();
         String reason = String.valueOf(failure.getMessage());
         if (reason.startsWith(StoredManifests.NOT_RETURNED)) {
-            return new ToolException(ExitCode.STORE, backup + ": " + ToolException.reword(reason));
+            return new ToolException(
+                    ExitCode.STORE,
+                    Sentences.join(
+                            "The store has not returned the manifest of " + backup + ", which may be intact",
+                            ToolException.reword(reason.substring(StoredManifests.NOT_RETURNED.length()))));
         }
         return switch (failure.kind()) {
-            case MALFORMED ->
-                new ToolException(
-                        ExitCode.DAMAGED,
-                        backup + " is damaged: " + new BackupNames(id).manifest() + ": " + failure.getMessage());
-            case NEWER_FORMAT -> new ToolException(ExitCode.NEWER_FORMAT, backup + ": " + failure.getMessage());
+            case MALFORMED -> new ToolException(ExitCode.DAMAGED, reason);
+            case NEWER_FORMAT -> new ToolException(ExitCode.NEWER_FORMAT, reason);
             case UNSIGNED ->
                 new ToolException(
                         ExitCode.SIGNATURE,
-                        backup + " is not signed. If it is older than the key, " + signing.remedyForUnsigned());
+                        "A signing key is given, but " + backup + " is not signed. It is older than the key, or somebody has"
+                                + " changed it. Only if you are sure that it is older, " + signing.remedyForUnsigned()
+                                + ". The tool then accepts a forged backup too.");
             case WRONG_SIGNATURE ->
                 new ToolException(
-                        ExitCode.SIGNATURE,
-                        "the signature of " + backup + " does not fit the key. " + remedyForKey(id));
+                        ExitCode.SIGNATURE, "The signature of " + backup + " does not fit the key. " + remedyForKey(id));
         };
     }
 
@@ -253,12 +255,12 @@ final class OpenLocation {
             for (Map.Entry<String, SigningKey> other : key.withOtherLineEnds().entrySet()) {
                 if (accepts(ManifestSigner.with(other.getValue()), id)) {
                     return "It fits " + key.name() + " " + other.getKey()
-                            + ". Correct the file: each byte counts, also for a node";
+                            + ". Correct the file: each byte counts, also for a node.";
                 }
             }
         }
-        return "It was signed with another key, or its manifest was changed. Without " + signing.source()
-                + " the tool reads it, and checks only that the files fit the manifest";
+        return "It was signed with another key, or its manifest was changed. In " + signing.source()
+                + ", give the key that the node had when it made the backup. If this is that key, use another backup.";
     }
 
     private boolean accepts(ManifestSigner signer, BackupId id) throws IOException {

@@ -151,7 +151,9 @@ final class Output {
     private static ToolException unwritable(IOException failure) {
         return new ToolException(
                 DiskErrors.isFull(failure) ? ExitCode.TARGET : ExitCode.CLOSED_PIPE,
-                "the output cannot be written: " + ToolException.reason(failure),
+                DiskErrors.isFull(failure)
+                        ? ToolException.explain("The output cannot be written", failure)
+                        : "The output cannot be written: its reader has ended. Check the next command of the pipe.",
                 failure);
     }
 }

@@ -64,8 +64,8 @@ final class ReadOnlyStores implements AutoCloseable {
             // Without the cause, which may quote a password.
             throw new ToolException(
                     ExitCode.USAGE,
-                    "the settings for S3 are malformed (expected: http://host:port or https://host:port in --s3-endpoint,"
-                            + " and a name in --s3-region)");
+                    "The endpoint or the region of the store is malformed. Give http://host:port or https://host:port"
+                            + " in --s3-endpoint, and a name such as us-east-1 in --s3-region.");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.archive.tar.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -17,6 +18,7 @@ import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.ops.UnsupportedLibraryException;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +70,8 @@ final class Reading {
         } catch (RejectedRequestException e) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    "backup " + backup.id().clientId() + " was deleted while it was read. " + e.getMessage());
+                    "Backup " + backup.id().clientId()
+                            + " was deleted while it was read. Choose another backup from those that the command list shows.");
         } catch (BadManifestException e) {
             throw at.refusal(backup.id(), e);
         }
@@ -80,8 +83,8 @@ final class Reading {
         } catch (UnsupportedLibraryException e) {
             throw new ToolException(
                     ExitCode.FAILED,
-                    "the native library of zstd cannot be loaded (expected: java -Djava.io.tmpdir=DIRECTORY with a directory"
-                            + " that can be written and is not mounted noexec)",
+                    "The native library of zstd cannot be loaded from the temporary directory. Run java with"
+                            + " -Djava.io.tmpdir=DIRECTORY, for a directory that can be written and is not mounted noexec.",
                     e);
         }
     }
@@ -97,19 +100,21 @@ final class Reading {
                 .toList();
         output.array("findings");
         found.forEach(finding -> report(output, finding));
-        long unread =
-                found.stream().filter(finding -> finding.state().equals(UNREAD)).count();
+        List<Finding> unread = found.stream().filter(finding -> finding.state().equals(UNREAD)).toList();
         String ofAll = " of " + Wording.count(parts.size(), "file");
-        if (found.size() > unread) {
+        int damaged = found.size() - unread.size();
+        if (damaged > 0) {
             throw new ToolException(
                     ExitCode.DAMAGED,
-                    "backup " + backup.id().clientId() + " is damaged: " + (found.size() - unread) + ofAll
-                            + " missing or corrupt. Use another backup for that data");
+                    "Backup " + backup.id().clientId() + " is damaged: " + damaged + ofAll + (damaged == 1 ? " is" : " are")
+                            + " missing or corrupt. Use another backup for that data, or put back intact copies of the files.");
         }
-        if (unread > 0) {
+        if (!unread.isEmpty()) {
             throw new ToolException(
                     ExitCode.STORE,
-                    "the store has not returned " + unread + ofAll + ", which may be intact; try again");
+                    Sentences.join(
+                            "The store has not returned " + unread.size() + ofAll + ", which may be intact",
+                            unread.get(0).reason()));
         }
     }
 
@@ -117,7 +122,7 @@ final class Reading {
         BackupPart part = finding.part();
         output.line(finding.state() + ": " + part.file().name() + " (table "
                 + part.table().name() + ", "
-                + part.shard().map(shard -> "shard " + shard.describe()).orElse("metadata") + "): " + finding.reason());
+                + part.shard().map(shard -> "shard " + shard.describe()).orElse("metadata") + "): " + BackupFile.sentence(finding.reason()));
         output.element(json -> json.field("file", part.file().name().value())
                 .field("table", part.table().name().value())
                 .anyField("shard", part.shard().map(ManifestShard::id).orElse(null))

@@ -26,7 +26,7 @@ final class RestorableTables {
         if (backup.completedTables().isEmpty()) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    "backup " + backup.id().clientId() + " has no table to restore. Use another backup");
+                    "Backup " + backup.id().clientId() + " has no table to restore. Use another backup.");
         }
         for (ManifestTable table : backup.completedTables()) {
             if (!Extraction.canBeDirectory(table)) {
@@ -61,14 +61,15 @@ final class RestorableTables {
         try {
             DirectorySchema.of(description);
         } catch (TableException e) {
-            throw new ToolException(ExitCode.DAMAGED, "table " + table + ": " + e.getMessage(), e);
+            throw new ToolException(ExitCode.DAMAGED, "The list of directories and modes of table " + table + " in backup " + backup.id().clientId()
+                    + " is damaged, or was written by a later version. Use a later version of the tool, or another backup.", e);
         }
     }
 
     private static ToolException refusal(Manifest backup, TableName table, String predicate) {
         return new ToolException(
                 ExitCode.USAGE,
-                "backup " + backup.id().clientId() + " was not made by DirectoryTables: its table " + table + " "
-                        + predicate + ". Restore it on a running node, or get its files with extract");
+                "Backup " + backup.id().clientId() + " was not made by DirectoryTables: its table " + table + " "
+                        + predicate + ". Restore it on a running node, or get its files with the command extract.");
     }
 }

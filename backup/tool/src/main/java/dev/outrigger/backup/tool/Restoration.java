@@ -94,9 +94,9 @@ final class Restoration {
         if (usable < needed) {
             throw new ToolException(
                     ExitCode.TARGET,
-                    "the restore needs " + Wording.size(needed) + ", but the volume of " + TypedPaths.show(tables.own())
+                    "The restore needs " + Wording.size(needed) + ", but the volume of " + TypedPaths.show(tables.own())
                             + " has " + Wording.size(usable) + " free. Enlarge it or free space on it."
-                            + " The tool keeps the tables that it replaces, so they do not make room");
+                            + " The tool keeps the tables that it replaces, so they do not make room.");
         }
     }
 

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ final class RestoreChoice {
             if (id.isEmpty() && writer.isEmpty()) {
                 throw new ToolException(
                         ExitCode.USAGE,
-                        "ID and --writer: neither is given (expected: the id of a backup, or the writer whose newest backup to restore)");
+                        "No backup is named. Give the id of a backup, or --writer with the node whose newest backup to restore.");
             }
             writer.ifPresent(Request::parse);
         }
@@ -111,10 +112,10 @@ final class RestoreChoice {
         try {
             WriterHistory history = WriterHistory.read(at, writer.get());
             Candidates candidates = Candidates.find(at, history, Objections.read(at, history), Optional.of(backup));
-            return new ToolException(failure.code(), failure.getMessage() + offer(candidates), failure.getCause());
+            return new ToolException(failure.code(), Sentences.join(String.valueOf(failure.getMessage())) + offer(candidates), failure.getCause());
         } catch (IOException e) {
             output.note(
-                    "The other backups cannot be listed: " + ToolException.of(e).getMessage() + ".");
+                    "The other backups cannot be listed. " + ToolException.of(e).getMessage());
             return failure;
         }
     }
@@ -126,8 +127,8 @@ final class RestoreChoice {
         if (request.writer().isPresent() && writer.isPresent() && !writer.equals(request.writerName())) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    "backup " + name + " was made by writer '" + writer.get() + "', not by '"
-                            + request.writerName().orElseThrow() + "'. To restore it all the same, leave out --writer");
+                    "Backup " + name + " was made by writer '" + writer.get() + "', not by '"
+                            + request.writerName().orElseThrow() + "'. To restore it all the same, leave out --writer.");
         }
         List<TableName> failed = PastBackup.failedTables(backup);
         if (!failed.isEmpty()) {
@@ -151,8 +152,7 @@ final class RestoreChoice {
         if (objection.isPresent()) {
             throw new ToolException(
                     objection.get().code(),
-                    "cannot restore the newest backup of writer '" + writer + "': "
-                            + objection.get().message()
+                    Sentences.join("Cannot restore the newest backup of writer '" + writer + "'", objection.get().message())
                             + offer(Candidates.find(at, history, objections, Optional.empty())));
         }
         history.gapsAfter(newest).stream()
@@ -170,7 +170,8 @@ final class RestoreChoice {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
                     at.location()
-                            + " has no backups. Check LOCATION. If a node may start without data, add --if-any-backup");
+                            + " has no backups. Check that this is the location to which the node backs up."
+                            + " Only if the node may start without any data, add --if-any-backup.");
         }
         output.line(at.location() + " has no backups, so nothing was restored.");
     }
@@ -179,10 +180,10 @@ final class RestoreChoice {
     private String offer(Candidates candidates) {
         candidates.write(output);
         if (candidates.isEmpty()) {
-            return ". The writer has no other backup that can be read";
+            return " The writer has no other backup that can be read.";
         }
         Optional<String> best = candidates.best().map(BackupId::clientId);
-        return ". Candidates, the newest first: " + candidates.describe() + ". To restore "
+        return " Candidates, the newest first: " + candidates.describe() + ". To restore "
                 + best.orElse("one of them all the same") + ", run: " + commandWith(best.orElse("ID"));
     }
 

@@ -73,7 +73,7 @@ final class RestoreCommand {
         } catch (StoreException e) {
             throw e;
         } catch (IOException e) { // Each failure of the location has the other type.
-            throw ToolException.unwritable(directory, e, "correct it, and run the same command again");
+            throw ToolException.unwritable(directory, e, "Then run the same command again.");
         }
     }
 }

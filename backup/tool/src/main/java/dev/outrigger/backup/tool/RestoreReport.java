@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ final class RestoreReport {
 
     /** @param unfinished says what can be done about the restore that remains, if there is one */
     void failed(Optional<String> unfinished) {
-        unfinished.ifPresent(text -> output.note("A restore is unfinished, so the node does not start. " + text + "."));
+        unfinished.ifPresent(text -> output.note(Sentences.join("A restore is unfinished, so the node does not start", text)));
         noteSetAside(Optional.empty());
     }
 

@@ -11,6 +11,8 @@ import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -86,8 +88,13 @@ final class RestoreRun {
             if (options.replacesTables()) {
                 return Optional.empty();
             }
-            throw node.refusal("has an unfinished restore that this tool cannot finish. " + ToolException.reason(e)
-                    + ". To begin again, add --replace and leave out --if-empty");
+            if (IoCause.of(e) != IoCause.UNKNOWN) {
+                throw node.refusal(IoCause.of(e).explain("may have an unfinished restore, but its record cannot be read"));
+            }
+            throw node.refusal(Sentences.join(
+                    "has an unfinished restore that this tool cannot finish",
+                    ToolException.reason(e),
+                    "To begin again, add --replace and leave out --if-empty. The tool then moves existing tables aside."));
         }
     }
 
@@ -117,8 +124,10 @@ final class RestoreRun {
 
     /** Advises --replace only if it is needed. An init container that keeps it would replace the data at each start. */
     private String describeWaysOut(UnfinishedRestore unfinished) throws IOException {
-        return unfinished.describe(tables.own()) + ". To restore another backup instead, give its id"
-                + (hasNothingToLose(unfinished) ? "" : ", add --replace and leave out --if-empty");
+        return Sentences.join(
+                unfinished.describe(tables.own()),
+                "To restore another backup instead, give its id"
+                        + (hasNothingToLose(unfinished) ? "" : ", add --replace and leave out --if-empty"));
     }
 
     private Optional<String> describeUnfinished() {
@@ -126,7 +135,7 @@ final class RestoreRun {
             Optional<UnfinishedRestore> unfinished = UnfinishedRestore.read(tables.own());
             return unfinished.isPresent() ? Optional.of(describeWaysOut(unfinished.get())) : Optional.empty();
         } catch (IOException e) {
-            return Optional.of(ToolException.reason(e));
+            return Optional.of(IoCause.of(e) == IoCause.UNKNOWN ? ToolException.reason(e) : IoCause.of(e).explain("Its record cannot be read"));
         }
     }
 
@@ -179,7 +188,8 @@ final class RestoreRun {
     private void restoreNothing(boolean hadRecord) {
         if (hadRecord) {
             throw new ToolException(
-                    ExitCode.NOT_FOUND, "there is no backup to restore in place of the unfinished restore");
+                    ExitCode.NOT_FOUND, source.location() + " has no backup to restore in place of the unfinished restore."
+                            + " Give the location to which the node backs up.");
         }
         report.noBackups();
     }
@@ -255,7 +265,7 @@ final class RestoreRun {
             if (!backup.timestamp().equals(restore.backupTime())) {
                 throw new ToolException(
                         ExitCode.NOT_FOUND,
-                        "backup " + id.clientId() + " is no longer the backup with which the restore began");
+                        "Backup " + id.clientId() + " is no longer the backup with which the restore began. Restore another backup.");
             }
             at.requireIdentity(backup);
             restoration.stage(at, backup, RestorableTables.describe(at, backup, output), output, invocation);

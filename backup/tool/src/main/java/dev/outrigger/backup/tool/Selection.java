@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ final class Selection {
     List<BackupPart> parts(Manifest backup, Output output) {
         if (table == null) {
             if (shard != null) {
-                throw new ToolException(ExitCode.USAGE, "--shard needs --table");
+                throw new ToolException(ExitCode.USAGE, "--shard needs --table. The command show lists the tables and their shards.");
             }
             reportFailedTables(backup, output);
             return BackupPart.of(backup);
@@ -51,12 +52,13 @@ final class Selection {
                 failed,
                 (fields, each) -> fields.field("table", each.name().value())
                         .field("error", each.error().orElseThrow())));
-        failed.forEach(each -> output.note("The backup is partial: " + lacking(each)));
+        failed.forEach(each -> output.note(lacking(each)));
     }
 
     private static String lacking(ManifestTable failed) {
-        return "it lacks table '" + failed.name() + "', which failed when the backup was made: "
-                + failed.error().orElseThrow();
+        return Sentences.join(
+                "The backup is partial: it lacks table '" + failed.name() + "', which failed when the backup was made",
+                "The error was: " + failed.error().orElseThrow());
     }
 
     /** People also copy the name from that of a file. */
@@ -74,7 +76,7 @@ final class Selection {
                                 .map(ManifestTable::name)
                                 .toList()));
         if (found.error().isPresent()) {
-            throw new ToolException(ExitCode.NOT_FOUND, "use another backup: " + lacking(found));
+            throw new ToolException(ExitCode.NOT_FOUND, lacking(found) + " Use another backup for that table.");
         }
         return found;
     }

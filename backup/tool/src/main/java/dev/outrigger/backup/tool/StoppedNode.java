@@ -10,6 +10,7 @@ import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.LockFile;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,8 +41,7 @@ final class StoppedNode implements AutoCloseable {
         if (!Files.isDirectory(existingAround(directory)) && !Files.isSymbolicLink(directory)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    "--to: " + TypedPaths.show(existingAround(directory))
-                            + " is no directory (expected: the data directory of the node)");
+                    TypedPaths.show(existingAround(directory)) + " is no directory. Give the data directory of the node in --to.");
         }
         StoppedNode node = new StoppedNode(directory, isOneTable, location, tables(directory, isOneTable, steps));
         node.reserve();
@@ -91,7 +91,7 @@ final class StoppedNode implements AutoCloseable {
         try {
             tables.reserveBackups(backups.directory());
         } catch (IllegalArgumentException e) {
-            throw refusal("contains the location, to which the tool never writes (expected: backups elsewhere)");
+            throw refusal("contains the location, to which the tool never writes. Move the backups elsewhere");
         }
     }
 
@@ -132,7 +132,7 @@ final class StoppedNode implements AutoCloseable {
         }
         if (location instanceof FileLocation file && Files.exists(file.directory())) {
             if (file.directory().toRealPath().startsWith(tables.own())) {
-                throw refusal("has the location among the files of the library (expected: backups elsewhere)");
+                throw refusal("has the location among the files of the library. Move the backups elsewhere");
             }
             reserve(file);
         }
@@ -161,9 +161,9 @@ final class StoppedNode implements AutoCloseable {
         if (isOneTable && !restored.equals(ONE_TABLE)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    "--one-table: the backup has the tables " + Wording.names(restored, Wording.MAX_NAMES)
-                            + " (expected: only the table data, as DirectoryTables.oneTable backs up)."
-                            + " Leave the option out if the node keeps each table in a subdirectory");
+                    "The backup has the tables " + Wording.names(restored, Wording.MAX_NAMES)
+                            + ", but --one-table needs a backup with only the table data, as DirectoryTables.oneTable makes it."
+                            + " Leave the option out if the node keeps each table in a subdirectory.");
         }
         if (Files.exists(tables.own())) {
             return;
@@ -181,7 +181,7 @@ final class StoppedNode implements AutoCloseable {
         if (!isOneTable && restored.equals(ONE_TABLE)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    "the backup has only the table data, as DirectoryTables.oneTable backs up. Add --one-table."
+                    "The backup has only the table data, as DirectoryTables.oneTable backs up. Add --one-table."
                             + " If the node does keep that table in a subdirectory, first create the directory "
                             + TypedPaths.show(tables.own()));
         }
@@ -215,7 +215,7 @@ final class StoppedNode implements AutoCloseable {
 
     /** Returns a failure whose message begins with the directory. */
     ToolException refusal(String predicate) {
-        return new ToolException(ExitCode.USAGE, "--to: " + TypedPaths.show(directory) + " " + predicate);
+        return new ToolException(ExitCode.USAGE, Sentences.join("The directory " + TypedPaths.show(directory) + " (--to) " + predicate));
     }
 
     @Override

@@ -3,10 +3,10 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.s3.MalformedAwsSettingsException;
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class ToolException extends RuntimeException {
             return known;
         }
         if (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError) {
-            return new ToolException(ExitCode.FAILED, "there is not enough memory; give java more with -Xmx", failure);
+            return new ToolException(ExitCode.FAILED, "There is not enough memory. Give java more with -Xmx.", failure);
         }
         if (failure instanceof MalformedAwsSettingsException malformed) {
             return new ToolException(ExitCode.USAGE, reword(malformed.reason()), failure);
@@ -40,18 +40,24 @@ final class ToolException extends RuntimeException {
         if (failure instanceof StoreException store) {
             return new ToolException(ExitCode.STORE, describe(store), failure);
         }
-        return new ToolException(ExitCode.FAILED, "unexpected failure: " + failure + "; --verbose has more", failure);
+        return new ToolException(ExitCode.FAILED, failure instanceof IOException io
+                        ? explain("The tool has failed", io)
+                        : "The tool has failed unexpectedly. Run it again with --verbose, and report what that prints.", failure);
     }
 
     /** Describes a failure of the directory of {@code --to}. */
     static ToolException unwritable(Path directory, IOException failure, String remedy) {
         return new ToolException(
                 ExitCode.TARGET,
-                "--to: " + TypedPaths.show(directory) + " cannot be written: " + reason(failure)
-                        + (failure instanceof FileSystemException failed && failed.getFile() != null
-                                ? " for " + failed.getFile()
-                                : "")
-                        + ". That says nothing about the backup; " + remedy,
+                Sentences.join(
+                        explain(
+                                "Cannot write to " + TypedPaths.show(directory) + " (--to)"
+                                        + (failure instanceof FileSystemException failed && failed.getFile() != null
+                                                ? ", at " + failed.getFile()
+                                                : ""),
+                                failure),
+                        remedy,
+                        "That says nothing about the backup."),
                 failure);
     }
 
@@ -76,16 +82,18 @@ final class ToolException extends RuntimeException {
                 .replace("the log has", "--verbose has");
     }
 
-    /** Returns what the operating system says, without a path. */
+    /** Returns cause and remedy. The tool has no log, so for an unknown cause it says what a node would log. */
+    static String explain(String what, IOException failure) {
+        IoCause cause = IoCause.of(failure);
+        return cause == IoCause.UNKNOWN
+                ? Sentences.join(what + ": " + reason(failure), "Correct that; --verbose shows more.")
+                : cause.explain(what);
+    }
+
+    /** Returns what the library or the operating system says, without a path. */
     static String reason(IOException failure) {
-        if (failure instanceof NoSuchFileException) {
-            return "No such file or directory";
-        }
-        if (failure instanceof AccessDeniedException) {
-            return "Permission denied";
-        }
         String reason = failure instanceof FileSystemException system ? system.getReason() : failure.getMessage();
-        return reason == null ? failure.getClass().getSimpleName() : reason;
+        return reason == null ? IoCause.UNKNOWN.clause() : reason;
     }
 
     ExitCode code() {

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Deletion;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
@@ -99,7 +100,8 @@ final class WriterHistory {
         }
         if (manifest.isEmpty() && !isLocked) {
             // The lock comes before the index entry, and goes only when there is a manifest or a tombstone.
-            BadManifestException missing = new BadManifestException("the file is missing");
+            BadManifestException missing = new BadManifestException("The manifest " + new BackupNames(id).manifest() + " of backup "
+                    + id.clientId() + " is missing. " + BadManifestException.Kind.MALFORMED.remedy());
             return Optional.of(new PastBackup(id, sequence, true, Optional.empty(), Optional.of(missing)));
         }
         if (manifest.filter(found -> found.status().isBackup()).isEmpty()) {
