@@ -57,10 +57,8 @@ public final class AllowedLocations {
             if (!Files.isDirectory(root.directory())) {
                 throw new StoreException(
                         Kind.WAIT,
-                        "the directory of the root does not exist, or its disk is not mounted (expected: a directory at "
-                                + root.directory() + ")",
-                        root,
-                        null);
+                        "The directory " + root.directory() + " for backups does not exist or cannot be entered. Mount its disk, create it"
+                                + " or check its permissions: the node does not create it.");
             }
         }
         for (FileLocation root : fileRoots().toList()) {

@@ -15,17 +15,21 @@ public final class ArchivedObjectsException extends StoreException {
 
     /** Creates an exception for at least one object. */
     public ArchivedObjectsException(List<ObjectName> names) {
-        super(Kind.ARCHIVED, reason(names));
+        super(Kind.ARCHIVED, reason(firstOf(names)));
         this.allNames = join(names);
     }
 
-    private static String reason(List<ObjectName> names) {
+    private static String reason(String names) {
+        return "The store has archived files of the backup (InvalidObjectState). Thaw these with RestoreObject, and try again when that is done: "
+                + names + ".";
+    }
+
+    private static String firstOf(List<ObjectName> names) {
         int more = names.size() - MAX_NAMES_IN_REASON;
-        return "InvalidObjectState (expected: files that can be read). Thaw these with RestoreObject, and wait until that is done: "
-                + (more > 0
-                        ? join(names.subList(0, MAX_NAMES_IN_REASON)) + " and " + more
-                                + " more, which the log and a dry run of the restore name"
-                        : join(names));
+        return more > 0
+                ? join(names.subList(0, MAX_NAMES_IN_REASON)) + " and " + more
+                        + " more, which the log and a dry run of the restore name"
+                : join(names);
     }
 
     private static String join(List<ObjectName> names) {
@@ -34,8 +38,7 @@ public final class ArchivedObjectsException extends StoreException {
 
     /** Returns what {@link #describe} does, with the names of all objects. */
     public String describeAll() {
-        String sentence = describe();
-        return sentence.substring(0, sentence.lastIndexOf(": ") + 2) + allNames;
+        return reason(allNames);
     }
 
     /** The log names all objects. */

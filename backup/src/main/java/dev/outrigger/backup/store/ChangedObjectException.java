@@ -9,8 +9,8 @@ public final class ChangedObjectException extends StoreException {
     public ChangedObjectException(ObjectName name) {
         super(
                 Kind.WAIT,
-                "object: " + name
-                        + " was replaced or deleted while it was read (expected: the same object to its end)");
+                "The file " + name + " was replaced or deleted while it was read. Try again."
+                        + " If that recurs, find out what else changes files at the location.");
     }
 
     @Override

@@ -12,11 +12,11 @@ public final class LocationNotAllowedException extends StoreException {
     LocationNotAllowedException(Location location, List<Location> roots) {
         super(
                 Kind.REFUSED,
-                "location: " + location
+                "The location " + location
                         + (roots.stream().anyMatch(root -> root.contains(location))
-                                ? " has a symbolic link that leads out of the roots, or nowhere"
-                                : "")
-                        + " (expected: one at or under a configured root: "
-                        + roots.stream().map(Location::toString).collect(Collectors.joining(", ")) + ")");
+                                ? " has a symbolic link that leads out of the allowed locations, or nowhere. Correct the link, or use"
+                                : " is not allowed on this node. Use")
+                        + " a location at or under one of these: "
+                        + roots.stream().map(Location::toString).collect(Collectors.joining(", ")) + ".");
     }
 }

@@ -7,7 +7,8 @@ public final class ObjectExistsException extends StoreException {
 
     /** Creates an exception that names the object. */
     public ObjectExistsException(ObjectName name) {
-        super(Kind.WAIT, "object: " + name + " (expected: a name that is free)");
+        super(Kind.WAIT, "The file " + name + " exists already, and was not replaced. Try again."
+                + " If that recurs, check whether two nodes write backups with the same id there.");
     }
 
     @Override

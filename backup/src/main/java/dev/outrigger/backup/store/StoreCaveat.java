@@ -15,7 +15,7 @@ public enum StoreCaveat {
 
     /** What to do about a store that lists in another order. */
     public static final String SORT_REMEDY =
-            "Copy the backups to a bucket that sorts its listings by name, and use that one";
+            "Copy the backups to a bucket that sorts its listings by name, and use that one.";
 
     private final String warning;
 

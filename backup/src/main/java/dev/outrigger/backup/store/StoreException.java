@@ -7,8 +7,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,17 +110,6 @@ public class StoreException extends IOException implements ExpectedFailure {
     public static boolean isTimeout(IOException e) {
         return e instanceof InterruptedIOException
                 || String.valueOf(e.getMessage()).endsWith("timed out");
-    }
-
-    /** Returns the words of the system without a path. An exception of the plain type has nothing else. */
-    public static String textOf(IOException e) {
-        if (e instanceof AccessDeniedException) {
-            return "permission denied";
-        }
-        String text = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
-        return text != null && (e instanceof FileSystemException || e.getClass() == IOException.class)
-                ? text
-                : e.getClass().getSimpleName();
     }
 
     /**

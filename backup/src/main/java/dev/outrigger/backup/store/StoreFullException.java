@@ -1,5 +1,7 @@
 package dev.outrigger.backup.store;
 
+import dev.outrigger.text.Sentences;
+
 /** Thrown if a store has no space left. */
 public final class StoreFullException extends StoreException {
 
@@ -8,9 +10,17 @@ public final class StoreFullException extends StoreException {
     /**
      * Creates an exception that names the location in the log.
      *
-     * @param answer what was refused, and how
+     * @param failure a sentence that says what was refused, and that there is no space
      */
-    public StoreFullException(String answer, Location location, Throwable cause) {
-        super(Kind.REFUSED, answer + " (expected: space left)", location, cause);
+    public StoreFullException(String failure, Location location, Throwable cause) {
+        super(Kind.REFUSED, Sentences.join(failure, remedyAt(location)), location, cause);
+    }
+
+    /** Does not advise deleting backups, which fails too: a deletion begins with writing its records. */
+    public static String remedyAt(Location location) {
+        return (location instanceof S3Location
+                        ? "Raise the quota, add space, or expire old versions if the bucket keeps them."
+                        : "Enlarge the disk or its quota, or remove other files from it.")
+                + " Even the deletion of a backup needs a little free space.";
     }
 }

@@ -24,8 +24,8 @@ public record StoredObject(ObjectName name, long bytes, String version) {
         if (bytes != written) {
             throw new StoreException(
                     StoreException.Kind.DAMAGED,
-                    "file: " + name + " has " + bytes + " bytes at the location (expected: " + written
-                            + ", which were written)");
+                    "The store has " + bytes + " bytes of the file " + name + ", but " + written
+                            + " were written. Check the store or its disk, and any proxy in front of it, and back up again.");
         }
         return this;
     }

@@ -52,12 +52,12 @@ public final class RejectedRequestException extends Exception {
             return new RejectedRequestException(
                     Reason.NOT_FOUND,
                     "Backup '" + id.clientId() + "' " + Deletion.describe(stored.get())
-                            + ". Choose another one from the list of backups");
+                            + ". Choose another one from the list of backups.");
         }
         return new RejectedRequestException(
                 Reason.NOT_FOUND,
-                "backup_id: '" + id.clientId()
-                        + "' (expected: a backup that is there). The list of backups has their ids");
+                "There is no backup '" + id.clientId()
+                        + "' at this location. Check the location, and take the id from its list of backups.");
     }
 
     /** Returns the rejection of a request that needs a document which cannot be read. */
@@ -69,19 +69,21 @@ public final class RejectedRequestException extends Exception {
     public static void requireProduct(Manifest backup, String product) throws RejectedRequestException {
         if (!backup.product().name().equals(product)) {
             throw new RejectedRequestException(
-                    Reason.UNUSABLE, "product: '" + backup.product().name() + "' (expected: '" + product + "')");
+                    Reason.UNUSABLE, "Backup '" + backup.id().clientId() + "' was made by the product '" + backup.product().name()
+                            + "', but this node is '" + product + "'. Choose a backup of this product, or check the location.");
         }
     }
 
-    /** Returns the rejection of an unknown table, which names the first known ones. */
+    /** Returns the rejection of an unknown table, which names the first known ones. {@code expected} follows "There is no table x". */
     public static RejectedRequestException noTable(
             Reason reason, TableName table, String expected, Stream<TableName> known) {
         List<String> names = known.map(TableName::value).sorted().toList();
         String shown = String.join(", ", names.subList(0, Math.min(names.size(), MAX_TABLES_SHOWN)));
         return new RejectedRequestException(
                 reason,
-                "table: '" + table + "' (expected: one " + expected + "). Tables: " + (names.isEmpty() ? "none" : shown)
-                        + (names.size() > MAX_TABLES_SHOWN ? " and more" : ""));
+                "There is no table '" + table + "' " + expected + ". "
+                        + (names.isEmpty() ? "There is no other table to choose" : "Choose from: " + shown)
+                        + (names.size() > MAX_TABLES_SHOWN ? " and more." : "."));
     }
 
     /** Returns why the request is rejected. */

@@ -74,18 +74,18 @@ public record RestoreContext(
         if (usable < needed) {
             throw new RejectedRequestException(
                     RejectedRequestException.Reason.NO_SPACE,
-                    "space: " + usable + " bytes here (expected: >= " + needed
-                            + "). Free space on this node or enlarge its volume"
+                    "The restore needs " + needed + " bytes, but this node has only " + usable
+                            + " free. Free space on this node or enlarge its volume"
                             + otherRemedy(needed, largestTable, usable));
         }
     }
 
     private static String otherRemedy(long needed, long largestTable, long usable) {
         if (largestTable <= usable) {
-            return ", or name fewer tables in table_names";
+            return ", or name fewer tables in table_names.";
         }
         return (largestTable < needed ? ". The largest table alone needs " + largestTable + " bytes" : "")
                 + ". If the restore replaces a table, you can also stop the node, move that table to another volume,"
-                + " and start with backup-paused=true";
+                + " and start with backup-paused=true.";
     }
 }

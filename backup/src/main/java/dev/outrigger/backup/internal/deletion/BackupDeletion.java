@@ -133,7 +133,7 @@ public final class BackupDeletion {
         return id -> () -> {
             if (damaged.isPresent()) {
                 throw new RejectedRequestException(
-                        Reason.CONFLICT, "backup " + damaged.get() + " was found damaged meanwhile");
+                        Reason.CONFLICT, "Backup " + damaged.get() + " was found damaged meanwhile. The next cleanup decides again.");
             }
             others.require(id, known);
         };

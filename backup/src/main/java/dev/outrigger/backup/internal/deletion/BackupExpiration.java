@@ -24,6 +24,7 @@ import dev.outrigger.backup.internal.retention.WriterBackup;
 import dev.outrigger.backup.internal.retention.WriterBackups;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +80,8 @@ public final class BackupExpiration {
             reportSkipped(e);
             return List.of();
         } catch (StoreFullException e) { // The cleanup that follows may make room.
-            reportSkipped("the store has no space for the record of the keep settings");
+            reportSkipped("the store has no space for the record of the keep settings. "
+                    + StoreFullException.remedyAt(repository.location()));
             return List.of();
         }
         return apply(() -> settings.rule(repository, context.writer()));
@@ -158,7 +160,10 @@ public final class BackupExpiration {
         } catch (BadManifestException e) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
-                    e.getMessage() + " (expected: a readable one. If it stays so, delete this one first)");
+                    Sentences.join(
+                            "Nothing is deleted, since the backups of writer " + selection.writer() + " cannot all be read",
+                            "The first is " + e.getMessage(),
+                            "If that manifest is lost for good, delete its backup first"));
         }
         Map<BackupId, String> lastCopies = selection.last() ? Map.of() : Retention.lastCopies(newestFirst);
         List<BackupId> selected = new ArrayList<>();
@@ -217,8 +222,8 @@ public final class BackupExpiration {
 
     private void reportUnreadBackups(Exception reason) {
         skipped = Optional.of("no retention rule deletes a backup now, since the backups of writer " + context.writer()
-                + " cannot all be read: "
-                + (reason instanceof IOException failure ? Repositories.describe(failure) : reason.getMessage()));
+                + " cannot all be read. "
+                + (reason instanceof IOException failure ? Repositories.describe(failure) : "The first is " + reason.getMessage()));
         skipped.ifPresent(control::log);
         LOG.warn(
                 "No retention rule deletes a backup now, since the backups of writer {} cannot all be read",
@@ -264,7 +269,7 @@ public final class BackupExpiration {
     private List<BackupId> delete(List<BackupId> ids, Optional<WriterBackups> backups, String by) throws IOException {
         BackupDeletion deletion = new BackupDeletion(context, repository);
         BiConsumer<BackupId, String> rejected =
-                (id, reason) -> control.log("backup " + id + " was not deleted: " + reason);
+                (id, reason) -> control.log("backup " + id + " was not deleted. " + reason);
         List<BackupId> deleted = new ArrayList<>();
         for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
             control.throwIfStopped();

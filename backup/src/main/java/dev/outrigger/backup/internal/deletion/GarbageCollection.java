@@ -89,13 +89,12 @@ public final class GarbageCollection {
         }
         StoredLock found = lock.orElseThrow(() -> new RejectedRequestException(
                 Reason.NOT_FOUND,
-                "backup_id: '" + id.clientId() + "' (expected: one that is unfinished)."
-                        + " Leave out unfinished=true to delete a finished one"));
+                "There is no unfinished backup '" + id.clientId() + "' at this location."
+                        + " Check id and location, or leave out unfinished=true to delete a finished backup."));
         if (found.lock().filter(this::isWrittenHere).isPresent()) {
             throw new RejectedRequestException(
                     Reason.CONFLICT,
-                    "backup_id: '" + id.clientId()
-                            + "' (expected: one that no job is writing; cancel the job instead)");
+                    "Backup '" + id.clientId() + "' is still being written by a job of this node. Cancel that job instead.");
         }
     }
 
@@ -249,7 +248,7 @@ public final class GarbageCollection {
                 return lock.lock().filter(GarbageCollection.this::isWrittenHere).isEmpty();
             }
             if (lock.lock().isEmpty()) {
-                report.leftAlone(lock.id(), "its lock is unreadable, so an operator must abort it");
+                report.leftAlone(lock.id(), "its lock is unreadable, so only a DELETE of the backup with unfinished=true removes them");
                 return false;
             }
             Optional<LostWriter> lost = LostWriter.find(context, repository, jobs, lock);

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.retention.Retention;
 import dev.outrigger.backup.internal.retention.WriterBackup;
 import dev.outrigger.backup.internal.retention.WriterBackups;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -61,12 +62,12 @@ final class LastCopyCheck {
                                 .read()
                         : List.of();
                 if (backups.stream().noneMatch(backup -> backup.id().equals(id))) {
-                    throw lastCopy(id, "it is unknown which other backups its writer has");
+                    throw lastCopy(id, "it is unknown which other backups its writer has", "Check in the list of backups that another one has its tables");
                 }
                 require(id, backups);
             }
         } catch (BadManifestException e) {
-            throw lastCopy(id, "it is unknown whether it has the last copy of a table: " + e.getMessage());
+            throw lastCopy(id, "it is unknown whether it has the last copy of a table: " + e.getMessage(), "");
         }
     }
 
@@ -87,7 +88,7 @@ final class LastCopyCheck {
     /** Counts only copies that nobody deletes at the same time. */
     private void require(WriterBackup backup, List<WriterBackup> backups) throws IOException, RejectedRequestException {
         if (backup.soundCopy().isPresent()) { // No other copy is as good.
-            throw lastCopy(backup.id(), backup.soundCopy().get().reason());
+            throw lastCopy(backup.id(), backup.soundCopy().get().reason(), "Find out first which content is right");
         }
         Iterator<WriterBackup> others = backups.stream()
                 .filter(other -> !other.id().equals(backup.id()))
@@ -101,7 +102,8 @@ final class LastCopyCheck {
                 throw lastCopy(
                         backup.id(),
                         lastCopy.get()
-                                + (beingDeleted.isEmpty() ? "" : ", while " + beingDeleted + " are being deleted"));
+                                + (beingDeleted.isEmpty() ? "" : ", while " + beingDeleted + " are being deleted"),
+                        "Make and verify a newer backup first");
             }
             WriterBackup other = others.next();
             if (Retention.lastCopy(other, staying).isEmpty()) {
@@ -130,10 +132,12 @@ final class LastCopyCheck {
         return deleted.contains(id);
     }
 
-    private static RejectedRequestException lastCopy(BackupId id, String reason) {
+    private static RejectedRequestException lastCopy(BackupId id, String reason, String remedy) {
         return new RejectedRequestException(
                 Reason.CONFLICT,
-                "backup_id: '" + id.clientId() + "' is not deleted, since " + reason
-                        + " (expected: last=true to delete it all the same)");
+                Sentences.join(
+                        "Backup '" + id.clientId() + "' is not deleted, since " + reason,
+                        remedy,
+                        "With last=true it is deleted all the same, and that copy may be lost for good"));
     }
 }

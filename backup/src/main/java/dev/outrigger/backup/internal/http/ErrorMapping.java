@@ -10,12 +10,15 @@ import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.backup.store.file.DiskErrors;
 import dev.outrigger.http.Handler;
+import dev.outrigger.http.Method;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import dev.outrigger.text.TypedValues;
 import java.io.IOException;
 
@@ -25,15 +28,17 @@ public final class ErrorMapping {
     private static final Log LOG = Log.of("outrigger.backup");
 
     static final int RETRY_SECONDS = 5;
-    private static final Problem FULL = Problem.busy("Too many jobs wait", RETRY_SECONDS);
-    static final Problem DRAINING = Problem.busy("The node is draining", RETRY_SECONDS);
-    static final Problem CLOSED = Problem.busy("The node is shutting down", RETRY_SECONDS);
+    private static final Problem FULL = Problem.busy("Too many jobs are waiting on this node. Try again when some have ended, or cancel those that you do not need.", RETRY_SECONDS);
+    static final Problem DRAINING = Problem.busy("The node is draining, and starts no job. Send the request to another node, or end the drain.", RETRY_SECONDS);
+    static final Problem CLOSED = Problem.busy("The node is shutting down. Try again after its restart, or on another node.", RETRY_SECONDS);
 
     private static final Problem STATE_FULL =
-            Problem.of(507, "The job cannot be recorded, since the node's state directory is full. Free space there");
+            Problem.of(507, "The job cannot be recorded, since the node's state directory is full. Free space on its disk, or enlarge it.");
 
-    private static final Problem STATE_UNUSABLE =
-            Problem.of(500, "The node cannot use its state directory; the log has the reason");
+    
+
+    private static final String BY_HAND =
+            "If you cannot add any, see \"A full location\" in the manual for the files that you may remove by hand.";
 
     private ErrorMapping() {}
 
@@ -84,11 +89,8 @@ public final class ErrorMapping {
                 throw answer(e, request);
             } catch (StoreFullException e) {
                 storeFailed.run();
-                LOG.warn("Request {}: the location is full", request.requestId(), e);
-                throw Problem.of(
-                                507,
-                                "There is no space left at the location: " + e.reason()
-                                        + ". Free space there: delete old backups, and their old versions if the bucket keeps them")
+                LOG.warn("Request {} has failed", request.requestId(), e);
+                throw Problem.of(507, Sentences.join(e.reason(), request.method() == Method.DELETE ? BY_HAND : ""))
                         .asException();
             } catch (IOException e) {
                 if (!(e instanceof StoreException)
@@ -96,7 +98,7 @@ public final class ErrorMapping {
                     LOG.warn("Request {}: the state directory is full", request.requestId(), e);
                     throw STATE_FULL.asException();
                 }
-                LOG.warn("Request {}: the store of backups failed", request.requestId(), e);
+                LOG.warn("Request {} has failed", request.requestId(), e);
                 storeFailed.run();
                 throw answer(e).asException();
             }
@@ -111,9 +113,8 @@ public final class ErrorMapping {
     }
 
     private static Problem answer(IOException e) {
-        String error =
+        String sentence =
                 e instanceof ArchivedObjectsException archived ? archived.describeAll() : Repositories.describe(e);
-        String sentence = Character.toUpperCase(error.charAt(0)) + error.substring(1);
         return switch (e instanceof StoreException store ? store.kind() : Kind.WAIT) {
             case WAIT -> Problem.busy(sentence, RETRY_SECONDS);
             case REFUSED, DAMAGED -> Problem.of(502, sentence);
@@ -126,7 +127,9 @@ public final class ErrorMapping {
             return CLOSED.asException();
         }
         LOG.warn("Request {}: the state directory cannot be used", request.requestId(), e);
-        return (e.reason() == TaskStoreException.Reason.FULL ? STATE_FULL : STATE_UNUSABLE).asException();
+        return e.reason() == TaskStoreException.Reason.FULL
+                ? STATE_FULL.asException()
+                : Problem.of(500, IoCause.of(e).explain("The node cannot use its state directory")).asException();
     }
 
     /** Parses a request. */

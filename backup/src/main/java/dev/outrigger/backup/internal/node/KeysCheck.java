@@ -55,7 +55,7 @@ public final class KeysCheck implements HealthCheck {
             return HealthResult.healthy();
         }
         return HealthResult.unhealthy(
-                        "the private keys of this node fit none of its recipients, so it cannot restore or test its new backups")
+                        "The private keys of this node fit none of the recipients (public keys) to which it encrypts, so it cannot restore or test its new backups.")
                 .withAction(ACTION_IF_NONE_FITS)
                 .withDetail("recipients", recipients.usable().keys())
                 .withDetail("private_keys_for", status.publicKeys());

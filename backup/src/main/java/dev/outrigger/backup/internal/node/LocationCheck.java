@@ -6,6 +6,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.text.Sentences;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -73,14 +74,14 @@ public final class LocationCheck implements HealthCheck {
             }
             finding.get().warnings().forEach(warning -> notes.add("at " + trial.location() + ", " + warning));
             finding.get().failure().ifPresent(failure -> {
-                failures.add("no backup can be " + (trial.isOnlyRead() ? "read" : "written") + " at " + trial.location()
-                        + ": " + failure);
+                String verb = trial.isOnlyRead() ? "read" : "written";
+                failures.add(Sentences.join("No backup can be " + verb + " at " + trial.location(), failure));
                 actions.add(finding.get().action());
             });
         }
         HealthResult result = failures.isEmpty()
                 ? HealthResult.healthy()
-                : HealthResult.unhealthy(String.join("; ", failures)).withAction(String.join(". ", actions));
+                : HealthResult.unhealthy(String.join(" ", failures)).withAction(String.join(" ", actions));
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
     }
 

@@ -9,10 +9,13 @@ import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -30,6 +33,9 @@ final class LocationTrial {
 
     /** A trial that takes longer counts as failed until it ends. */
     private static final Duration MAX_DURATION = Duration.ofSeconds(15);
+
+    /** Our words for these causes say less than the exception. */
+    private static final Set<IoCause> NEED_DETAILS = Set.of(IoCause.UNKNOWN, IoCause.UNTRUSTED, IoCause.TLS);
 
     private final Location location;
     private final boolean onlyRead;
@@ -60,6 +66,12 @@ final class LocationTrial {
 
         private static Finding failed(String failure, String action) {
             return new Finding(Optional.of(failure), action, List.of());
+        }
+
+        /** Divides a message after its first sentence, which has the cause. The rest is the remedy. */
+        private static Finding of(String message) {
+            String[] parts = message.split("(?<=\\.) ", 2);
+            return failed(parts[0], parts.length > 1 ? parts[1] : "Check the store or the disk of the location.");
         }
     }
 
@@ -130,21 +142,12 @@ final class LocationTrial {
         try {
             return tryHereOrBelow(depth);
         } catch (RejectedRequestException e) {
-            return Finding.failed(
-                    String.valueOf(e.getMessage()),
-                    "Use another location, or change the setting that the message names");
+            return Finding.of(String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException | Error e) {
-            Finding failed = Finding.failed(
-                    e instanceof IOException io
-                            ? Repositories.describe(io)
-                            : "it could not be tried; the log has the reason",
-                    action(e));
-            if (isNews(failed)) {
-                LOG.warn(
-                        "The location {} cannot be used: {}",
-                        location,
-                        failed.failure().orElseThrow(),
-                        e);
+            Finding failed = Finding.of(explain(e));
+            // Each new cause of a failing check is logged anyway. This line adds details, such as the message of the store.
+            if (isNews(failed) && (NEED_DETAILS.contains(IoCause.of(e)) || failed.action().contains("The log has"))) {
+                LOG.warn("The location {} cannot be used", location, e);
             }
             return failed;
         }
@@ -181,18 +184,27 @@ final class LocationTrial {
         }
     }
 
-    private String action(Throwable failure) {
-        if (failure instanceof StoreFullException) {
-            return "Free space at the location";
+    private String explain(Throwable failure) {
+        if (!(failure instanceof StoreException store)) {
+            return failure instanceof IOException io
+                    ? Repositories.describe(io)
+                    : "The test of the location has failed unexpectedly. The log has the error.";
         }
-        if (failure instanceof StoreException store && store.isPermanent()) {
-            return "Change the permission or setting that the message expects"
-                    + (onlyRead ? "" : ". If this node only restores from the location, name it in backup-only-read");
-        }
-        return location instanceof FileLocation
-                ? "Mount the disk, or create the directory of the root: the node does not create it"
-                : "Check whether the store is running, and whether this node can reach it and has credentials";
+        return store.kind() == StoreException.Kind.REFUSED && !(store instanceof StoreFullException) && !onlyRead && isListable()
+                ? Sentences.join(store.reason(), "If this node only restores from the location, name it in backup-only-read")
+                : store.reason();
     }
+
+    private boolean isListable() {
+        try {
+            tryAt(location, Depth.READ);
+            return true;
+        } catch (IOException | RejectedRequestException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    
 
     private synchronized boolean isNews(Finding finding) {
         return !closed && !last.equals(Optional.of(finding));
@@ -219,8 +231,10 @@ final class LocationTrial {
                 && hasLasted(MAX_DURATION)
                 && last.flatMap(Finding::failure).isEmpty()) {
             return Optional.of(Finding.failed(
-                    "it has not answered for " + MAX_DURATION.toSeconds() + " s",
-                    "Check whether the disk or store works, and whether this node can reach it"));
+                    "It has not answered for " + MAX_DURATION.toSeconds() + " s.",
+                    location instanceof FileLocation
+                            ? "Check the disk or the file server."
+                            : "Check s3-endpoint, that the store is running, and that no firewall drops the traffic."));
         }
         return last;
     }

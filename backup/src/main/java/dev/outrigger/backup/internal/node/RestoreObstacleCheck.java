@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,10 +41,7 @@ final class RestoreObstacleCheck implements HealthCheck {
             HealthResult found = search();
             dueNanos = begin + Math.min(MAX_AGE.toNanos(), (System.nanoTime() - begin) * SHARE_OF_TIME);
             if (!found.equals(last) && found.message().isPresent()) {
-                LOG.warn(
-                        "On this node {}. {}",
-                        found.message().get(),
-                        found.action().orElseThrow());
+                LOG.warn("{} {}", found.message().get(), found.action().orElseThrow());
             }
             last = found;
         }
@@ -64,8 +62,8 @@ final class RestoreObstacleCheck implements HealthCheck {
             return HealthResult.healthy();
         }
         RestoreObstacle first = obstacles.get(0);
-        String others = obstacles.size() > 1 ? "; " + obstacles.size() + " tables in all cannot be replaced" : "";
-        return HealthResult.degraded("a restore would fail: " + first.cause() + others)
-                .withAction(first.remedy() + ".");
+        String others = obstacles.size() > 1 ? obstacles.size() + " tables in all cannot be replaced" : "";
+        return HealthResult.degraded(Sentences.join("A restore would fail: " + first.cause(), others))
+                .withAction(Sentences.join(first.remedy()));
     }
 }

@@ -1,11 +1,10 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,8 +42,8 @@ public final class StateDirectoryCheck implements HealthCheck {
     @Override
     public HealthResult check() {
         if (!Files.isDirectory(directory)) {
-            return HealthResult.unhealthy("no backup or restore can start: the directory " + directory + " is gone")
-                    .withAction("First solve the problem that removed it. The node creates it when it starts");
+            return HealthResult.unhealthy("No backup or restore can start, since the state directory " + directory + " is gone.")
+                    .withAction("Check that its volume is mounted, and find out what has removed it. Then restart the node, which creates it.");
         }
         Path probe = directory.resolve(".probe");
         try {
@@ -55,13 +54,11 @@ public final class StateDirectoryCheck implements HealthCheck {
             }
             writable.run();
             return checkPlans();
-        } catch (AccessDeniedException e) {
-            return HealthResult.unhealthy("no backup or restore can start: permission denied in " + directory)
-                    .withAction("Let the user of this process write to " + directory + " and all that is in it");
         } catch (IOException e) {
-            return HealthResult.unhealthy("no backup or restore can start: "
-                            + FileFailures.at(directory, e).getMessage())
-                    .withAction("Free space on the disk of " + directory + ". If it has space, repair the disk");
+            IoCause cause = IoCause.of(e);
+            return HealthResult.unhealthy("No backup or restore can start, since the state directory " + directory
+                            + " cannot be written: " + cause.clause() + ".")
+                    .withAction(cause == IoCause.UNKNOWN ? "Check the disk, its free space and its permissions." : cause.remedy());
         }
     }
 
@@ -71,8 +68,8 @@ public final class StateDirectoryCheck implements HealthCheck {
             return HealthResult.healthy();
         }
         String others = plans.size() > 1 ? ", and " + (plans.size() - 1) + " more" : "";
-        return HealthResult.unhealthy("a restore cannot continue, so tables may be missing. Its plan cannot be read: "
-                        + plans.get(0) + others)
-                .withAction("Check whether a table is missing, and request the restore again. Then delete the plan");
+        return HealthResult.unhealthy("A restore cannot continue, so tables may be missing. Its plan cannot be read: "
+                        + plans.get(0) + others + ".")
+                .withAction("Check whether a table is missing, and request the restore again. Then delete that plan.");
     }
 }

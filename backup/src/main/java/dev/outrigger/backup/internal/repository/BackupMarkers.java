@@ -60,7 +60,7 @@ public final class BackupMarkers {
         for (MarkerName deletion : list(id, Kind.DELETION)) {
             BackupMarker decision = decide(deletion, restore);
             if (!decision.isRestore()) {
-                throw conflict(id, "is being deleted", decision, "that nobody deletes");
+                throw conflict(id, "is being deleted", decision, "Choose another backup.");
             }
         }
     }
@@ -99,7 +99,7 @@ public final class BackupMarkers {
                     id,
                     "is being restored",
                     decision,
-                    "that no restore uses; wait, or if that node is gone, append /restores/{restore_id} to the path of the backup and send DELETE");
+                    "Wait until the restore has ended. Only if that node is gone for good, append /restores/{restore_id} to the path of the backup and send DELETE.");
         }
     }
 
@@ -146,11 +146,11 @@ public final class BackupMarkers {
         return !list(id, Kind.DELETION).isEmpty();
     }
 
-    private static RejectedRequestException conflict(BackupId id, String state, BackupMarker user, String expected) {
+    private static RejectedRequestException conflict(BackupId id, String state, BackupMarker user, String remedy) {
         return new RejectedRequestException(
                 Reason.CONFLICT,
-                "backup_id: '" + id.clientId() + "' " + state + " since " + user.since() + " by node " + user.node()
-                        + user.jobId().map(job -> ", job " + job).orElse("") + " (expected: one " + expected + ")");
+                "Backup '" + id.clientId() + "' " + state + " since " + user.since() + " by node " + user.node()
+                        + user.jobId().map(job -> ", job " + job).orElse("") + ". " + remedy);
     }
 
     /** Returns the restores that use a backup. */

@@ -41,7 +41,7 @@ public final class ChangeRecords {
     public void add(ChangedFiles files, RandomGenerator random) throws IOException {
         ChangeRecord record = ChangeRecord.of(files);
         LOG.warn(
-                "Backup {} has found that immutable files of table {}, shard {}, have changed since backup {}: {} ({} in all)",
+                "Backup {} has found that immutable files of table {}, shard {}, have changed since backup {}: {} ({} in all). Check the disk, and that the host never rewrites files that it calls immutable.",
                 files.foundBy().clientId(),
                 files.table(),
                 files.shard(),

@@ -18,13 +18,13 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.text.Sentences;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,15 +75,15 @@ public final class DataFiles {
     private String describeMissingKey(Recipients recipients) {
         Identities keys = identities(recipients);
         if (keys.fault().isPresent()) {
-            return keys.fault().get() + ". Until that is corrected, this node cannot restore or test the backup,"
-                    + " which needs the private key of " + String.join(" or ", recipients.keys());
+            return Sentences.join(keys.fault().get()) + " Until that is corrected, this node cannot restore or test the backup,"
+                    + " which needs the private key of " + String.join(" or ", recipients.keys()) + ".";
         }
         List<String> own = keys.recipients();
-        return "identity: " + (own.isEmpty() ? "none" : "only that of " + String.join(", ", own))
-                + " (expected: the private key of " + String.join(" or ", recipients.keys())
-                + ", to which the backup is encrypted). This node cannot restore or test it."
-                + " Give the node such a key in its backup-identity-file, which is identityFile() or decryptWith() in code"
-                + keys.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
+        return Sentences.join(
+                "This node cannot restore or test the backup, which is encrypted to " + String.join(" or ", recipients.keys())
+                        + ": it has " + (own.isEmpty() ? "no private key" : "only the private key of " + String.join(", ", own)),
+                "Put a private key that fits into its backup-identity-file, which is identityFile() or decryptWith() in code",
+                keys.notes().isEmpty() ? "" : "Note: " + String.join("; ", keys.notes()));
     }
 
     private synchronized Identities identities(Recipients needed) {

@@ -103,7 +103,7 @@ final class RepeatedRequests implements RequestRepeater {
         }
         // Readers record doubt about a file for some kinds of failure. An outage must not look like one of those.
         throw isSuspect && !tries.hasFailedAlone()
-                ? new StoreException(StoreException.Kind.WAIT, failure.reason(), location, e)
+                ? new StoreException(StoreException.Kind.WAIT, failure.reason(), e)
                 : e;
     }
 
@@ -144,9 +144,8 @@ final class RepeatedRequests implements RequestRepeater {
         if (!known.isEmpty()) {
             throw new StoreException(
                     StoreException.Kind.WAIT,
-                    "the location has lost the file " + known.get(0) + ". Check whether its disk is mounted",
-                    location,
-                    null);
+                    "The file " + known.get(0) + " has vanished from " + location
+                            + ". Check that the disk is mounted, and that no other program deletes files there.");
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationFormatException;
 import dev.outrigger.backup.store.LocationNotAllowedException;
@@ -161,9 +162,7 @@ public final class Repositories implements BackupRepository.Opener {
         if (!capabilities.conditionalPut() && !unconditionalAllowed) {
             throw new RejectedRequestException(
                     Reason.UNSUPPORTED,
-                    "location: '" + repository.location()
-                            + "' has no conditional writes (expected: a store that honours If-None-Match, or the switch"
-                            + " allow-unconditional-store, which is BackupsBuilder.allowUnconditionalStore() in code)");
+                    "The store at " + repository.location() + " has no conditional writes. " + ConditionalPutUnsupportedException.REMEDY);
         }
         return capabilities;
     }

@@ -37,7 +37,7 @@ public final class WriterIndex {
     public static long next(List<IndexEntry> entries) throws IOException {
         long last = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence();
         if (last >= BackupOrigin.MAX_SEQUENCE) {
-            throw new IOException("sequence: " + last + " (expected: < " + BackupOrigin.MAX_SEQUENCE + ")");
+            throw new IOException("the index of the writer has reached its last sequence number, " + last);
         }
         return last + 1;
     }

@@ -71,14 +71,14 @@ public final class ChangedTable {
         if (records.isEmpty()) {
             throw new RejectedRequestException(
                     Reason.NOT_FOUND,
-                    "table: '" + table + "' (expected: one for which writer " + writer
-                            + " has recorded changed files)");
+                    "Writer " + writer + " has recorded no changed files of table '" + table
+                            + "'. Check table, writer and location against the list of changed files.");
         }
         if (!version.equals(version(records))) {
             throw new RejectedRequestException(
                     Reason.CONFLICT,
                     "The records of table " + table + " are no longer those of that version, so none was removed."
-                            + " More files may have changed. List the records again, and send their new version");
+                            + " More files may have changed. List the records again, and send their new version.");
         }
         repository.records().remove(records);
         return records.size();

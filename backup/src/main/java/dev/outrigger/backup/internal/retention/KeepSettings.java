@@ -71,7 +71,8 @@ public record KeepSettings(
                 // The values of the other process must reach the next generation too.
             }
         }
-        throw new StoreException(StoreException.Kind.WAIT, "other nodes keep changing the recorded keep settings");
+        throw new StoreException(StoreException.Kind.WAIT, "Other nodes keep changing the keep settings that are recorded at " + repository.location()
+                + ". Give all nodes of writer " + writer + " the same backup-keep settings.");
     }
 
     private Map<KeepSetting, String> valuesAfter(KeepRecord last) {

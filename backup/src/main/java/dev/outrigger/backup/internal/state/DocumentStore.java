@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.state;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -98,8 +99,8 @@ public final class DocumentStore<D> implements AutoCloseable {
         Path absolute = directory.toAbsolutePath();
         DurableFile.createDirectories(absolute);
         LockFile lock = LockFile.tryLock(absolute.resolve(".lock"))
-                .orElseThrow(() -> new LockedException(format.name + " " + absolute
-                        + ": in use by another process, or by another store of this one (expected: not in use)"));
+                .orElseThrow(() -> new LockedException("The " + format.name + " " + absolute
+                        + " is in use by another process, or by another node in this one. Stop that one, or give each node its own state directory."));
         DocumentStore<D> store = new DocumentStore<>(absolute, format, lock);
         try {
             store.readAll();
@@ -133,7 +134,10 @@ public final class DocumentStore<D> implements AutoCloseable {
             // The disk may have failed, not the document: the next start tries again.
             unreadable.incrementAndGet();
             unreadableFiles.add(file);
-            LOG.error("{}: {} cannot be read; the file is not changed", format.name, file, e);
+            LOG.error(
+                    "{} The node goes on without that file, and reads it again at its next start.",
+                    IoCause.of(e).explain("The " + format.name + " cannot read " + file),
+                    e);
             return;
         }
         try {
@@ -144,7 +148,9 @@ public final class DocumentStore<D> implements AutoCloseable {
             Files.move(file, quarantined, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             unreadableFiles.add(quarantined);
             LOG.error(
-                    "{}: {} is damaged, renamed to {}: {}", format.name, id, quarantined.getFileName(), e.getMessage());
+                    "The {} has a damaged record {} ({}). The node has renamed it to {}, and goes on without it."
+                            + " Check the disk, and request that job again if you still need it.",
+                    format.name, id, e.getMessage(), quarantined.getFileName());
         }
     }
 
@@ -224,7 +230,7 @@ public final class DocumentStore<D> implements AutoCloseable {
 
     private void requireOpen() throws IOException {
         if (closed) {
-            throw new IOException(format.name + ": closed (expected: open)");
+            throw new IOException("the " + format.name + " is closed");
         }
     }
 
@@ -241,7 +247,7 @@ public final class DocumentStore<D> implements AutoCloseable {
             try {
                 lock.close();
             } catch (IOException e) {
-                LOG.warn("{}: the lock could not be released", format.name, e);
+                LOG.warn("The {} cannot release its lock, which ends with this process", format.name, e);
             }
         }
     }

@@ -56,7 +56,8 @@ final class DirectorySink extends ObjectSink {
      * to be gone, but the repeater does not try again before the disk is back.
      */
     private StoredObject link(boolean again) throws IOException {
-        String gone = "object: " + name + " is gone already (expected: to stay)";
+        String gone = "The file " + name + " at " + location + " was removed while it was written. Try again."
+                + " If that recurs, check that the disk stays mounted, and that no other program deletes files there.";
         try {
             if (!file.linkTo(target)) {
                 throw new ObjectExistsException(name);

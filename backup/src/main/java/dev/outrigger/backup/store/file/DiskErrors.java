@@ -10,8 +10,8 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -23,32 +23,18 @@ import java.util.UUID;
 
 /**
  * Finds out why an operation on a directory has failed. For most errors Java reports only a text, in the language of the process. So this
- * class asks the file system, and compares a text only with one that the same system has written.
+ * class also asks the file system.
  */
 public final class DiskErrors {
-
-    private static final String DISK_FULL = textOfFullDisk();
 
     /** More than a file system keeps in the inode of a file. */
     private static final int TRIAL_BYTES = 16 << 10;
 
     private DiskErrors() {}
 
-    /** Linux has a device that is always full. The C libraries of other systems do not translate this text. */
-    private static String textOfFullDisk() {
-        try (OutputStream full = Files.newOutputStream(Path.of("/dev/full"), WRITE)) {
-            full.write(0);
-        } catch (FileSystemException | RuntimeException | OutOfMemoryError e) {
-            // There is no such device. After an error, this class would be unusable until the end of the process.
-        } catch (IOException e) {
-            return String.valueOf(e.getMessage());
-        }
-        return "No space left on device";
-    }
-
     /** Returns whether a write failed because its disk is full. */
     public static boolean isFull(IOException e) {
-        return String.valueOf(e.getMessage()).endsWith(DISK_FULL);
+        return IoCause.of(e) == IoCause.DISK_FULL;
     }
 
     /** Returns whether a write into a directory failed because the disk is full, or a quota is used up. */
@@ -83,9 +69,9 @@ public final class DiskErrors {
 
     /** What has failed. */
     enum Access {
-        READ("reading"),
-        WRITE("writing"),
-        DELETE("deleting");
+        READ("read"),
+        WRITE("write to"),
+        DELETE("delete from");
 
         private final String label;
 
@@ -101,30 +87,35 @@ public final class DiskErrors {
             return converted;
         }
         Path directory = existingPartOf(location.directory());
-        String failure =
-                access.label + ": " + StoreException.textOf(e) + " for " + placeOf(e, access, location, directory);
+        String failure = "Cannot " + access.label + " " + placeOf(e, access, location, directory);
         if (isFull(e) || (access == Access.WRITE && isFull(e, directory))) {
-            return new StoreFullException(failure, location, e);
+            // The trial alone cannot tell why the disk takes no data.
+            IoCause cause = IoCause.of(e);
+            String clause = cause == IoCause.UNKNOWN ? "the disk is full, or a quota is used up" : cause.clause();
+            return new StoreFullException(failure + ": " + clause, location, e);
         }
-        return obstacle(e, access, directory)
-                .map(expected ->
-                        new StoreException(Kind.REFUSED, failure + " (expected: " + expected + ")", location, e))
-                .orElseGet(() -> StoreException.isTimeout(e)
-                        ? new StoreException(Kind.WAIT, failure + " (expected: a disk that answers)", location, e)
-                        : new StoreFaultException(failure + " (expected: a disk that works)", location, e));
+        Optional<IoCause> obstacle = obstacle(e, access, directory);
+        if (obstacle.isPresent()) {
+            return new StoreException(Kind.REFUSED, obstacle.get().explain(failure), e);
+        }
+        if (StoreException.isTimeout(e)) {
+            return new StoreException(
+                    Kind.WAIT, failure + ": the disk does not answer in time. Check the disk or the file server.", e);
+        }
+        return new StoreFaultException(IoCause.of(e).explain(failure), location.directory(), e);
     }
 
     /** Returns what somebody must change, if the failure cannot pass by itself. */
-    private static Optional<String> obstacle(IOException e, Access access, Path existing) {
+    private static Optional<IoCause> obstacle(IOException e, Access access, Path existing) {
         if (e instanceof AccessDeniedException) {
-            return Optional.of("files and a directory that this node may read and write");
+            return Optional.of(IoCause.DENIED);
         }
         if (Files.isRegularFile(existing)) {
-            return Optional.of("a directory, not a file");
+            return Optional.of(IoCause.NOT_DIRECTORY);
         }
         // A directory that cannot be read either may be on a disk that comes back.
         return access != Access.READ && Files.isReadable(existing) && !Files.isWritable(existing)
-                ? Optional.of("a directory that this node may write, not a read-only one")
+                ? Optional.of(IoCause.of(e) == IoCause.DENIED ? IoCause.DENIED : IoCause.READ_ONLY)
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
+import dev.outrigger.text.Sentences;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 record AwsProfile(ProfileFile files, String name) {
 
     private static final String DEFAULT = "default";
+    private static final String IN_LOG = "The log has the error.";
     private static final String SSO_CLIENT = "software/amazon/awssdk/services/sso/SsoClient.class";
 
     /** Reads the files of this process. */
@@ -23,8 +25,8 @@ record AwsProfile(ProfileFile files, String name) {
             return new AwsProfile(ProfileFile.defaultProfileFile(), name);
         } catch (RuntimeException e) {
             throw new MalformedAwsSettingsException(
-                    "the AWS profile '" + name
-                            + "' cannot be read (expected: well-formed files config and credentials); the log has more",
+                    "The AWS profile '" + name + "' cannot be read. Check the syntax and the permissions of the files config and credentials,"
+                            + " by default in ~/.aws. The log has the error.",
                     e);
         }
     }
@@ -47,27 +49,28 @@ record AwsProfile(ProfileFile files, String name) {
         return !name.equals(DEFAULT) && files.profile(name).isEmpty();
     }
 
-    /** Says what is needed if the default chain of the SDK has found no credentials. */
-    String expectedCredentials() {
+    /** Says what to do if the default chain of the SDK has found no credentials. */
+    String remedyWithoutCredentials() {
         if (isMissing()) {
-            return "a profile that exists in AWS_PROFILE, not '" + name + "'";
+            return "Correct AWS_PROFILE: " + this + " does not exist.";
         }
-        Optional<String> login = singleSignOn().map(profile -> "a current login by aws sso login --profile " + profile);
+        Optional<String> login = singleSignOn().map(profile -> "Log in with aws sso login --profile " + profile + ".");
         if (login.isPresent() && AwsProfile.class.getClassLoader().getResource(SSO_CLIENT) == null) {
-            return "software.amazon.awssdk:sso and ssooidc on the class path, for the single sign-on of " + this;
+            return "Add software.amazon.awssdk:sso and ssooidc to the class path, for the single sign-on of " + this + ".";
         }
         if (property("role_arn").isPresent()) {
-            return login.map(text -> text + ", and ").orElse("") + "a role in " + this
-                    + " that its source may assume without MFA; the log has more";
+            return Sentences.join(
+                    login.orElse(""), "Check that the source of " + this + " may assume its role without MFA", IN_LOG);
         }
         if (login.isPresent()) {
-            return login.get() + ", with access to the role of that profile; the log has more";
+            return Sentences.join(login.get(), "The user needs access to the role of that profile", IN_LOG);
         }
         if (property("credential_process").isPresent()) {
-            return "a credential_process in " + this + " that succeeds; the log has more";
+            return Sentences.join("Check that the credential_process of " + this + " succeeds", IN_LOG);
         }
-        return "some in the settings, or where the AWS SDK looks for them"
-                + (files.profile(name).isPresent() ? "; " + this + " gives none" : "");
+        return "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, "
+                + (files.profile(name).isPresent() ? "add keys to " + this : "name a profile in AWS_PROFILE")
+                + ", or give the machine a role.";
     }
 
     /** Returns the name of the profile with single sign-on, which may be the source of a role. */

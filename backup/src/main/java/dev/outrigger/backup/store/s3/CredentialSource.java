@@ -18,11 +18,11 @@ import software.amazon.awssdk.regions.Region;
 /**
  * Where the credentials of a client come from: the host, a web identity, or the default chain of the AWS SDK. Safe for use by many threads.
  *
- * @param expected what is missing if the provider fails, for clients
+ * @param remedy what to do if the provider fails, for clients
  * @param webIdentity whether the provider sends only {@link S3Operation#ASSUME_ROLE}
  * @param release closes what the provider uses
  */
-record CredentialSource(AwsCredentialsProvider provider, String expected, boolean webIdentity, Runnable release) {
+record CredentialSource(AwsCredentialsProvider provider, String remedy, boolean webIdentity, Runnable release) {
 
     /**
      * Chooses the source. Sends no request.
@@ -40,7 +40,7 @@ record CredentialSource(AwsCredentialsProvider provider, String expected, boolea
         if (settings.credentials().isPresent()) {
             Supplier<S3Credentials> keys = settings.credentials().get();
             return new CredentialSource(
-                    () -> toAws(keys.get()), "some from the host's S3Settings.credentials", false, () -> {});
+                    () -> toAws(keys.get()), "Check the supplier in S3Settings.credentials of the host, which has failed. The log has its error.", false, () -> {});
         }
         Optional<String> tokenFile = environment.first("aws.webIdentityTokenFile", "AWS_WEB_IDENTITY_TOKEN_FILE");
         // The default chain prefers keys too.
@@ -51,14 +51,13 @@ record CredentialSource(AwsCredentialsProvider provider, String expected, boolea
             } catch (NoClassDefFoundError e) {
                 throw new StoreException(
                         Kind.REFUSED,
-                        "AWS_WEB_IDENTITY_TOKEN_FILE is set (expected: software.amazon.awssdk:sts on the class path)",
-                        "S3 client",
+                        "AWS_WEB_IDENTITY_TOKEN_FILE is set, but the library for it is missing. Add software.amazon.awssdk:sts to the class path.",
                         e);
             }
         }
         DefaultCredentialsProvider chain =
                 DefaultCredentialsProvider.builder().profileName(profile.name()).build();
-        return new CredentialSource(chain, profile.expectedCredentials(), false, chain::close);
+        return new CredentialSource(chain, profile.remedyWithoutCredentials(), false, chain::close);
     }
 
     private static AwsCredentials toAws(S3Credentials keys) {
@@ -72,7 +71,7 @@ record CredentialSource(AwsCredentialsProvider provider, String expected, boolea
         try {
             return provider.resolveCredentials();
         } catch (RuntimeException e) {
-            throw new NoCredentialsException(expected, webIdentity, e);
+            throw new NoCredentialsException(remedy, webIdentity, e);
         }
     }
 }

@@ -2,55 +2,71 @@ package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.StoreException;
+import java.net.URI;
+import java.util.Optional;
 import java.util.stream.Stream;
-import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.SdkHttpRequest;
 
-/**
- * Attaches to a failure the host that the request was really for, which may include the bucket or another region. An answer from the
- * endpoint of the settings needs no such note: the operator knows who has given it.
- */
+/** Attaches to a failure the host that the request was really for, which may include the bucket or another region. */
 final class FailedHost implements ExecutionInterceptor {
 
     private static final ExecutionAttribute<SdkHttpRequest> SENT = new ExecutionAttribute<>("OutriggerRequest");
 
-    private final S3Settings settings;
+    
     private final Proxies proxies;
-    private final String mistake;
+    private final String hint;
+
+    /**
+     * Where a request went. Has no credentials.
+     *
+     * @param hint sentences about a setting that may have led it there; may be empty
+     */
+    record Route(String endpoint, Optional<String> proxy, String hint) {
+
+        /** For a request that has failed before it was sent. */
+        static final Route UNKNOWN = new Route("the S3 endpoint", Optional.empty(), "");
+
+        @Override
+        public String toString() {
+            return endpoint + proxy.map(" through the proxy "::concat).orElse("");
+        }
+    }
 
     /** Travels as a suppressed exception, since callers decide by the type and the causes of a failure. */
     private static final class HostNoteException extends Exception {
 
         private static final long serialVersionUID = 1L;
 
-        HostNoteException(String text) {
-            super(text, null, false, false);
+        private final transient Route route;
+
+        HostNoteException(Route route) {
+            super(route.toString(), null, false, false);
+            this.route = route;
         }
     }
 
     FailedHost(S3Settings settings, Proxies proxies, AwsProfile profile) {
-        this.settings = settings;
+        
         this.proxies = proxies;
         boolean usesProfile =
                 settings.endpoint().isEmpty() || settings.credentials().isEmpty();
-        this.mistake = profile.mistake()
+        this.hint = profile.mistake()
                 .filter(text -> usesProfile)
-                .map(text -> "; " + text)
+                .map(text -> "Also check AWS_PROFILE and the file config: " + text + ".")
                 .orElse("");
     }
 
-    /** Returns the end of a reason, such as {@code ; the host is store:9000}; empty if the failure has no note. */
-    static String suffix(Throwable failure) {
+    /** Returns where a failed request went; empty if it was not sent. */
+    static Optional<Route> routeOf(Throwable failure) {
         return S3Errors.causes(failure)
                 .flatMap(cause -> Stream.of(cause.getSuppressed()))
                 .filter(HostNoteException.class::isInstance)
-                .map(note -> "; " + note.getMessage())
-                .findFirst()
-                .orElse("");
+                .map(note -> ((HostNoteException) note).route)
+                .findFirst();
     }
 
     @Override
@@ -61,23 +77,23 @@ final class FailedHost implements ExecutionInterceptor {
     @Override
     public void onExecutionFailure(Context.FailedExecution context, ExecutionAttributes attributes) {
         SdkHttpRequest sent = attributes.getAttribute(SENT);
-        boolean obvious = context.exception() instanceof AwsServiceException
-                && settings.endpoint().isPresent()
-                && mistake.isEmpty();
-        if (sent != null && !obvious) {
-            context.exception()
-                    .addSuppressed(new HostNoteException(
-                            "the host is " + sent.getUri().getAuthority() + proxy(sent) + mistake));
+        if (sent != null) {
+            Route route = new Route(nameOf(sent.getUri()), proxy(sent), hint);
+            context.exception().addSuppressed(new HostNoteException(route));
         }
     }
 
-    private String proxy(SdkHttpRequest sent) {
+    /** Returns a URL without its credentials and path. */
+    static String nameOf(URI url) {
+        return url.getScheme() + "://" + String.valueOf(url.getAuthority()).replaceFirst(".*@", "");
+    }
+
+    private Optional<String> proxy(SdkHttpRequest sent) {
         try {
             return proxies.choose(sent.protocol(), sent.host(), sent.port())
-                    .map(proxy -> ", through the proxy " + proxy.endpoint().getAuthority())
-                    .orElse("");
+                    .map(proxy -> nameOf(proxy.endpoint()));
         } catch (StoreException e) { // The request has failed with this reason.
-            return "";
+            return Optional.empty();
         }
     }
 }

@@ -7,13 +7,13 @@ final class NoCredentialsException extends SdkClientException {
 
     private static final long serialVersionUID = 1L;
 
-    private final String expected;
+    private final String remedy;
     private final boolean webIdentity;
 
-    /** @param expected where the credentials should have come from, for clients */
-    NoCredentialsException(String expected, boolean webIdentity, Throwable cause) {
+    /** @param remedy whole sentences for clients */
+    NoCredentialsException(String remedy, boolean webIdentity, Throwable cause) {
         super(SdkClientException.builder().message("no credentials").cause(cause));
-        this.expected = expected;
+        this.remedy = remedy;
         this.webIdentity = webIdentity;
     }
 
@@ -21,7 +21,7 @@ final class NoCredentialsException extends SdkClientException {
         return webIdentity;
     }
 
-    String expected() {
-        return expected;
+    String remedy() {
+        return remedy;
     }
 }

@@ -6,6 +6,7 @@ import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -29,6 +30,10 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
  * @param location bucket and prefix
  */
 record S3Bucket(S3Connection connection, S3Location location) {
+
+    /** The remedy for an answer that S3 would not give. */
+    static final String CHECK_PROTOCOL =
+            "Check that no proxy changes its answers. If none does, update the store or use another one.";
 
     S3Client client() {
         return connection.client();
@@ -65,9 +70,13 @@ record S3Bucket(S3Connection connection, S3Location location) {
         return S3Errors.translate(e, operation, location);
     }
 
-    /** Returns a failure that the store has not reported itself. */
-    StoreException failure(Kind kind, String reason) {
-        return new StoreException(kind, reason, location, null);
+    /**
+     * Returns a failure that the store has not reported itself.
+     *
+     * @param fault what the store has done, such as "has sent no listing"
+     */
+    StoreException failure(Kind kind, String fault, String remedy) {
+        return new StoreException(kind, Sentences.join("For " + location + ", " + connection.name() + " " + fault, remedy));
     }
 
     BucketCaveats caveats() {
@@ -102,7 +111,7 @@ record S3Bucket(S3Connection connection, S3Location location) {
                 bytes,
                 version(eTag)
                         .orElseThrow(
-                                () -> failure(Kind.DAMAGED, "a reply about " + name + " has no ETag (expected: one)")));
+                                () -> failure(Kind.DAMAGED, "has sent no ETag for " + name, CHECK_PROTOCOL)));
     }
 
     /** Waits before the next attempt, each time twice as long. */

@@ -5,6 +5,7 @@ import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
@@ -126,7 +127,9 @@ final class S3ConditionalWrites {
             } catch (SdkException e) {
                 if (S3Errors.isNotImplemented(e)) {
                     throw new ConditionalPutUnsupportedException(
-                            S3Reasons.answer(e, operation) + " (expected: a store that honours If-None-Match)");
+                            Sentences.join(
+                            new S3Reasons(e, operation, bucket.location()).answer() + ": it has no conditional writes",
+                            ConditionalPutUnsupportedException.REMEDY));
                 }
                 // After a conflict, an upload cannot be completed any more. The job begins a new one.
                 if (!S3Errors.isConflict(e) || conflicts == MAX_CONFLICTS || operation == S3Operation.COMPLETE_UPLOAD) {
@@ -157,7 +160,8 @@ final class S3ConditionalWrites {
                 .filter(write::matches)
                 .orElseThrow(() -> bucket.failure(
                         Kind.WAIT,
-                        write.name() + " is missing or another after it was written (expected: what was written)"));
+                        "does not return " + write.name() + " as it was just written",
+                        "Check that no other program deletes or replaces objects there, and that no cache answers for the store."));
         return bucket.toStoredObject(write.name(), write.bytes(), object.eTag());
     }
 

@@ -36,6 +36,7 @@ public final class S3Connection implements AutoCloseable {
     private final ScheduledExecutorService timer;
     private final CredentialSource credentials;
     private final S3Client client;
+    private final String name;
     private final S3Settings settings;
     private final PartBuffers buffers;
     private final KnownLengths lengths = new KnownLengths();
@@ -68,6 +69,7 @@ public final class S3Connection implements AutoCloseable {
                 http,
                 endpoint.region(),
                 configuration(profile, failedHost).build());
+        this.name = endpoint.url().map(url -> "the store at " + FailedHost.nameOf(url)).orElse("Amazon S3");
         this.client = newClient(endpoint, profile, failedHost);
     }
 
@@ -84,8 +86,8 @@ public final class S3Connection implements AutoCloseable {
         } catch (RuntimeException e) {
             throw new StoreException(
                     Kind.REFUSED,
-                    "the AWS SDK cannot use its variables or profile files (expected: well-formed ones); the log has more",
-                    "S3 client",
+                    "The AWS SDK cannot use its settings. Check the variables that begin with AWS_, and the files config and credentials."
+                            + " The log has the error.",
                     e);
         }
     }
@@ -132,6 +134,11 @@ public final class S3Connection implements AutoCloseable {
 
     S3Client client() {
         return client;
+    }
+
+    /** Returns how messages name the store. */
+    String name() {
+        return name;
     }
 
     S3Settings settings() {

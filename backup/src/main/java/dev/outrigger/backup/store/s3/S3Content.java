@@ -45,7 +45,7 @@ final class S3Content implements ResumingInputStream.Source {
             StoredObject received = bucket.toStoredObject(known.name(), length == null ? known.bytes() : length, eTag);
             if (received.version().equals(known.version()) && received.bytes() != known.bytes()) {
                 throw new EOFException("object: " + known.name() + " has " + received.bytes()
-                        + " bytes by one reply (expected: " + known.bytes() + ", by another)");
+                        + " bytes by one reply, and " + known.bytes() + " by another");
             }
             return resuming(bucket, received, content);
         } catch (IOException e) {
@@ -117,8 +117,8 @@ final class S3Content implements ResumingInputStream.Source {
         } else if (!range.get().startsWith("bytes " + position + "-")) {
             throw bucket.failure(
                     Kind.WAIT,
-                    "object: " + object.name() + ": the store has sent " + range.get() + " (expected: the bytes from "
-                            + position + ")");
+                    "has sent " + range.get() + " of " + object.name() + " when asked for the bytes from " + position,
+                    S3Bucket.CHECK_PROTOCOL);
         }
     }
 }

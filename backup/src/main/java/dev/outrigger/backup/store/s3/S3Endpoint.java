@@ -32,7 +32,7 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
         S3Settings found = withEndpointOfSdk(given, environment, profile, http);
         profile.mistake()
                 .ifPresent(mistake -> LOG.warn(
-                        "Requests go to {}, although {}. Check AWS_PROFILE and the file config",
+                        "Requests go to {}, although {}. Check AWS_PROFILE and the file config.",
                         found.endpoint().map(URI::getHost).orElse("Amazon S3"),
                         mistake));
         boolean amazon = found.endpoint()
@@ -64,8 +64,8 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
         } catch (IllegalArgumentException e) {
             // Without the cause, which may quote a password.
             throw new MalformedAwsSettingsException(
-                    "the endpoint in AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL or " + profile
-                            + " is empty or malformed (expected: http://host:port or https://host:port)",
+                    "The endpoint in AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL or " + profile
+                            + " is empty or malformed. Write it as https://host:port or http://host:port.",
                     null);
         }
         return found.build();

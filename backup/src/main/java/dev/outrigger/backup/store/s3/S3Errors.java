@@ -7,6 +7,7 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.security.cert.CertificateException;
@@ -138,16 +139,17 @@ final class S3Errors {
         if (unsigned.isPresent()) {
             return withoutCredentials(unsigned.get(), location);
         }
+        S3Reasons reasons = new S3Reasons(e, operation, location);
         if (status(e) == INSUFFICIENT_STORAGE || STORAGE_FULL.contains(code(e))) {
-            return new StoreFullException(S3Reasons.answer(e, operation), location, e);
+            return new StoreFullException(reasons.answer() + ": it is full, or a quota is used up", location, e);
         }
         if (code(e).equals("NoSuchUpload")
                 || (operation == S3Operation.COMPLETE_UPLOAD && isConflict(e) && kind(e) == Kind.WAIT)) {
-            return new LostUploadException(S3Reasons.of(e, operation), location, e);
+            return new LostUploadException(reasons.text(), location, e);
         }
         return isFault(e)
-                ? new StoreFaultException(S3Reasons.of(e, operation), location, e)
-                : new StoreException(kind(e), S3Reasons.of(e, operation), location, e);
+                ? new StoreFaultException(reasons.text(), location, e)
+                : new StoreException(kind(e), reasons.text(), location, e);
     }
 
     private static IOException withoutCredentials(NoCredentialsException e, S3Location location) {
@@ -155,11 +157,13 @@ final class S3Errors {
         if (answer.isPresent() && e.isOfWebIdentity()) {
             return translate(answer.get(), S3Operation.ASSUME_ROLE, location);
         }
+        String request = FailedHost.routeOf(e)
+                .map(route -> ": the request to " + route + " has failed")
+                .orElse("");
         // STS or the source of the machine may come back, and so may the host's secrets.
         return new StoreException(
                 answer.map(S3Errors::kind).orElse(Kind.WAIT),
-                "no credentials (expected: " + e.expected() + ")" + FailedHost.suffix(e),
-                location,
+                Sentences.join("There are no credentials for " + location + request, e.remedy()),
                 e);
     }
 

@@ -107,9 +107,10 @@ final class S3Listing {
         bucket.caveats().listedUnsorted();
         return new StoreException(
                 Kind.DAMAGED,
-                "ListObjectsV2: the pages of a listing are not in ascending order, so backups could be overlooked. "
+                "For " + bucket.location() + ", " + bucket.connection().name()
+                        + " sends the pages of a listing out of order, so backups could be overlooked. "
                         + StoreCaveat.SORT_REMEDY,
-                bucket.location() + ", where '" + name + "' follows '" + before + "'",
+                "'" + name + "' follows '" + before + "'",
                 null);
     }
 }

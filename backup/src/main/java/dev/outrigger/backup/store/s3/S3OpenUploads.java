@@ -67,7 +67,8 @@ final class S3OpenUploads {
             if (key.isEmpty() || sent.contains(next)) {
                 throw bucket.failure(
                         Kind.DAMAGED,
-                        "ListMultipartUploads: the list of uploads is cut, and its next page is unknown (expected: all uploads)");
+                        "has cut the list of open uploads (ListMultipartUploads), and does not name its next page",
+                        S3Bucket.CHECK_PROTOCOL);
             }
         }
     }
@@ -110,7 +111,8 @@ final class S3OpenUploads {
         }
         throw bucket.failure(
                 Kind.WAIT,
-                "the upload of " + upload.name() + " is still there after it was aborted (expected: to be gone)");
+                "still has parts of the upload of " + upload.name() + " after it was aborted",
+                "They take up space until a later cleanup removes them. If they stay, add a lifecycle rule that aborts incomplete uploads.");
     }
 
     private boolean sendAbort(OpenUpload upload) throws IOException {

@@ -107,7 +107,8 @@ final class S3Pages {
         if (next.equals(Optional.of(position))) {
             throw bucket.failure(
                     Kind.DAMAGED,
-                    "ListObjectsV2: a listing is cut, and its next page brings nothing new (expected: all names)");
+                    "has cut a listing (ListObjectsV2), and its next page brings nothing new",
+                    S3Bucket.CHECK_PROTOCOL);
         }
         return page;
     }
@@ -116,7 +117,8 @@ final class S3Pages {
     private void requireListing(ListObjectsV2Response page) throws StoreException {
         if (isEmpty(page) && page.name() == null && page.isTruncated() == null && page.keyCount() == null) {
             throw bucket.failure(
-                    Kind.WAIT, "ListObjectsV2: the answer is no listing (expected: the endpoint of an object store)");
+                    Kind.WAIT, "has answered ListObjectsV2 with something that is no listing",
+                    "Check that s3-endpoint is the S3 address of the store, not that of its web console, and that no proxy answers instead.");
         }
     }
 

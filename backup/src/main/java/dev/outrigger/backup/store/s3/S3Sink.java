@@ -94,7 +94,7 @@ final class S3Sink extends ObjectSink {
         try {
             parts.abortDuplicates();
         } catch (IOException e) { // The object is complete. Garbage collection finds the rest by its name.
-            LOG.warn("An open upload of {} may be left at {}", name, bucket.location(), e);
+            LOG.warn("An open upload of {} may be left at {}; a later cleanup removes it", name, bucket.location(), e);
         }
     }
 

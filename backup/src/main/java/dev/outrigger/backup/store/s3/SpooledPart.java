@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.disk.UnnamedFiles;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.file.internal.FileFailures;
+import dev.outrigger.text.IoCause;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,7 @@ final class SpooledPart extends PartBuffer {
         return failure instanceof StoreException
                 ? new StoreException(
                         Kind.WAIT,
-                        "this node cannot write parts of uploads (expected: free space in its state directory)",
+                        IoCause.of(e).explain("This node cannot keep parts of uploads in its state directory"),
                         directory,
                         e)
                 : failure;
