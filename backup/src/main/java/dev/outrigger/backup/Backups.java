@@ -365,7 +365,6 @@ public final class Backups implements Extension, AutoCloseable {
         sidecarWait.end();
     }
 
-    /** A cleanup records them, and that of the start may have run before the sidecar's settings were known. */
     /** Failures come last, since they are whole sentences. */
     private String backupLine(String summary) {
         return latest.describeFailures()
@@ -373,6 +372,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .orElse(summary);
     }
 
+    /** A cleanup records them, and that of the start may have run before the sidecar's settings were known. */
     private void recordKeepSettings() {
         try {
             policies.locations().forEach(maintenance::submitGcOnce);

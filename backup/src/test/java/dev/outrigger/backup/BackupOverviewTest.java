@@ -83,7 +83,7 @@ class BackupOverviewTest {
         assertThat(reachable.objects("locations"))
                 .extracting(location -> location.optionalString("error"))
                 .containsExactly(
-                        Optional.of("no answer within 3 s; name the location to wait longer"), Optional.empty());
+                        Optional.of("The location has not answered within 3 s. Name it in the parameter location to wait longer."), Optional.empty());
     }
 
     @Test
@@ -119,7 +119,7 @@ class BackupOverviewTest {
         later.countDown();
         assertThat(shown.objects("backups")).hasSize(1);
         assertThat(shown.objects("locations").get(1).string("error"))
-                .matches("no answer within 3 s; its backups are those of \\d+ s ago");
+                .matches("The location has not answered within 3 s\\. The list shows its backups of \\d+ s ago\\.");
     }
 
     private static void awaitNoListing() {

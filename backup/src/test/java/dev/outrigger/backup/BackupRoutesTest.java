@@ -254,7 +254,8 @@ class BackupRoutesTest {
                 .mapToObj(i -> "\"" + "t".repeat(88) + "-" + i + "\"")
                 .collect(Collectors.joining(",", "\"table_names\":[", "]"));
         assertThat(post(backupRequest("b1", longNames)))
-                .isEqualTo(problem(400, "table_names: 690 (expected: fewer, or all by naming none)"));
+                .isEqualTo(problem(400, "The 690 names in table_names are too long for one job."
+                + " Name fewer tables, or leave out table_names to back up all."));
     }
 
     @Test
@@ -294,7 +295,7 @@ class BackupRoutesTest {
                 .isEqualTo(
                         problem(
                                 409,
-                                "backup_id: 'b1' (expected: one that is not there). Choose another id, or delete that backup first"));
+                                "Backup 'b1' exists already at this location. Choose another id."));
     }
 
     @Test
@@ -303,9 +304,9 @@ class BackupRoutesTest {
         submit(backupRequest("b1"));
         submit(backupRequest("b2"));
 
-        String expected = " (expected: one that is not being written). Choose another id, or wait for its job";
-        assertThat(post(backupRequest("b1"))).isEqualTo(problem(409, "backup_id: 'b1'" + expected));
-        assertThat(post(backupRequest("b2"))).isEqualTo(problem(409, "backup_id: 'b2'" + expected));
+        String expected = " is being written by a job of this node. Wait for that job, or choose another id.";
+        assertThat(post(backupRequest("b1"))).isEqualTo(problem(409, "Backup 'b1'" + expected));
+        assertThat(post(backupRequest("b2"))).isEqualTo(problem(409, "Backup 'b2'" + expected));
     }
 
     @Test

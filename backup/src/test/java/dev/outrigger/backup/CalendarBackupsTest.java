@@ -93,7 +93,7 @@ class CalendarBackupsTest {
             host.start("at=02:00", "latest-delay=2h");
             assertThat(host.backups()).isEmpty();
             assertThat(host.list().string("latest_failure"))
-                    .contains("the job planned for 2026-11-22 02:00:00 UTC is left out", "latest delay of 2h");
+                    .contains("The job planned for 2026-11-22 02:00:00 UTC is left out", "latest delay of 2h");
         }
 
         host.node.store().setHook(StoreHooks.failingAlways());

@@ -150,11 +150,11 @@ class ClusterOutageTest {
             job = restore();
 
             assertThat(awaitWaiting(job).string("last_error"))
-                    .startsWith("waits for n3: ")
+                    .startsWith("The restore waits for n3. ")
                     .contains(SILENT)
                     .doesNotContain("canary");
             assertThat(log.events())
-                    .anySatisfy(event -> assertThat(event.getFormattedMessage()).contains("waits for n3: ", SILENT));
+                    .anySatisfy(event -> assertThat(event.getFormattedMessage()).contains("waits for n3. ", SILENT));
         }
 
         JsonObject ended = awaitEnd(job);
@@ -172,7 +172,7 @@ class ClusterOutageTest {
 
         JsonObject waiting = awaitWaiting(job);
         assertThat(waiting.string("last_error"))
-                .startsWith("waits for n3: its sidecar does not answer")
+                .startsWith("The restore waits for n3. Its sidecar does not answer. Start that member")
                 .contains("cancel");
         assertThat(waiting.object("progress").string("phase")).startsWith("waits for n3");
         node("n1").close();
@@ -290,7 +290,7 @@ class ClusterOutageTest {
             }
         });
 
-        assertThat(awaitWaiting(job).string("last_error")).isEqualTo("the plan store of the cluster does not answer");
+        assertThat(awaitWaiting(job).string("last_error")).startsWith("The cluster's shared state (PlanStore) does not answer. Check that a majority");
         advanceUntil(
                 job,
                 Duration.ofSeconds(10),
@@ -316,7 +316,7 @@ class ClusterOutageTest {
 
         assertThat(response)
                 .startsWith("200 ")
-                .contains("\"warnings\":[\"The restore would wait for n3: its sidecar does not answer");
+                .contains("\"warnings\":[\"The restore would wait for n3. Its sidecar does not answer");
         assertThat(json(response).optionalLong("estimated_seconds")).isEmpty();
         assertThat(node("n1").post("/restore?dry_run=true", backupRequest("b1", "\"restore_mode\":\"skip_if_exists\"")))
                 .doesNotContain("warnings");

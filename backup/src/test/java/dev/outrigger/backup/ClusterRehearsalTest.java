@@ -153,7 +153,7 @@ class ClusterRehearsalTest {
         String restore =
                 jobIdOf(cluster.node("n2").post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
         assertThat(cluster.node("n1").await(job, "pending").string("last_error"))
-                .isEqualTo("a restore has priority; this job begins again after it");
+                .isEqualTo("A restore has priority. This job begins again by itself after it.");
         busy.set(false);
         cluster.node("n2").await(restore, "completed");
         Awaitility.await().until(() -> cluster.plans.list().isEmpty());

@@ -160,7 +160,8 @@ class ClusterScheduleTest {
         waitForThePlanStore();
         advanceClock(LONGEST_DELAY);
 
-        awaitLatestFailure("was given up: the plan store of the cluster does not answer");
+        awaitLatestFailure("was given up. The scheduled job cannot begin, since the cluster's shared state (PlanStore)"
+                + " does not answer. Check that a majority of the members is running and can reach each other.");
         assertThat(MetricsText.of(cluster.node("n1").sidecar, ExpositionFormat.TEXT_0_0_4))
                 .contains("outrigger_backup_ended_total{status=\"failed\"} 1");
     }

@@ -124,7 +124,7 @@ class DroppedTableTest {
         declare("orders", "");
         assertThat(withdraw()).isEqualTo("204 ");
         assertThat(declarations()).isEmpty();
-        assertThat(withdraw()).isEqualTo(problem(404, "table: 'orders' (expected: one that was declared dropped)"));
+        assertThat(withdraw()).isEqualTo(problem(404, "Table 'orders' is not marked as dropped for the writer 'node-1' at " + TEST_LOCATION + ", so there is nothing to undo. Check the name, the writer and the location."));
         collectGarbage();
         assertThat(ids()).containsExactly("full", "later-2");
     }
@@ -132,7 +132,8 @@ class DroppedTableTest {
     @Test
     void onlyATableThatDoesNotExistAndHasCopiesIsDeclaredDropped() throws Exception {
         assertThat(declare("users", ""))
-                .isEqualTo(problem(409, "table: 'users' exists (expected: one that was dropped)"));
+                .isEqualTo(problem(409, "Table 'users' still exists, so it cannot be marked as dropped."
+                + " Check the name, or send the request after the table has been dropped."));
         assertThat(declare("order", ""))
                 .isEqualTo(problem(404, "table: 'order' (expected: one in a backup of writer node-1)"));
         assertThat(declare("orders", "&writer=node-2"))

@@ -347,8 +347,8 @@ class EncryptedBackupsTest {
     void settingsThatCannotWorkAreRefusedAtTheStart() {
         String key = ONLINE.recipient();
         Map<String, UnaryOperator<BackupsBuilder>> refused = Map.of(
-                "signing key: none (expected: one for encrypted backups", builder -> builder.encryptTo(key),
-                "signing key: none (expected: one, since others", builder -> builder.acceptSigningKey(new byte[16]),
+                "Encrypted backups need a signing key", builder -> builder.encryptTo(key),
+                "Other signing keys are accepted", builder -> builder.acceptSigningKey(new byte[16]),
                 "identity: none",
                         builder -> encryptingTo(ONLINE)
                                 .apply(builder)

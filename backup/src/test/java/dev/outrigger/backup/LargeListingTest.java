@@ -108,7 +108,7 @@ class LargeListingTest {
                     // The list of all locations does not wait for a slow one.
                     Awaitility.await().pollInSameThread().until(() -> {
                         String answer = node.get(path);
-                        return answer.startsWith("200 ") && !answer.contains("no answer within");
+                        return answer.startsWith("200 ") && !answer.contains("has not answered within");
                     });
                 }
                 assertThat(backups.reads).hasValueLessThanOrEqualTo(backups.count / 100);

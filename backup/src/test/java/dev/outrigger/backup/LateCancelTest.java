@@ -91,7 +91,7 @@ class LateCancelTest {
             assertThat(node.job(job).string("state")).isEqualTo("failed");
             assertThat(node.job(job).string("last_error"))
                     .isEqualTo(
-                            "canceled, but tables may be restored: the host cannot tell whether table orders exists");
+                            "The restore could not be canceled cleanly, so tables may still be restored. the host cannot tell whether table orders exists");
             assertThat(node.restart().tables.leftovers()).isNotEmpty().isEqualTo(before);
         }
     }
@@ -115,7 +115,7 @@ class LateCancelTest {
             node.post("/jobs/" + job + "/cancel", "");
             Awaitility.await().until(() -> hasEnded(node.job(job)));
             assertThat(node.job(job).string("state")).isEqualTo("failed");
-            assertThat(node.job(job).string("last_error")).startsWith("canceled, but tables may be restored");
+            assertThat(node.job(job).string("last_error")).startsWith("The restore could not be canceled cleanly, so tables may still be restored.");
         }
     }
 
@@ -169,7 +169,7 @@ class LateCancelTest {
             coordinator.post("/jobs/" + job + "/cancel", "");
             Awaitility.await().until(() -> hasEnded(coordinator.job(job)));
             assertThat(coordinator.job(job).string("state")).isEqualTo("failed");
-            assertThat(coordinator.job(job).string("last_error")).startsWith("canceled, but tables may be restored");
+            assertThat(coordinator.job(job).string("last_error")).startsWith("The restore could not be canceled cleanly, so tables may still be restored.");
 
             cluster.plans.setListener(StepListener.NONE);
             Awaitility.await()

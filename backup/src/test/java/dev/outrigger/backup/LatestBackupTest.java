@@ -105,7 +105,7 @@ class LatestBackupTest {
     /** Asserts that each place tells of a backup that has just ended, now and after a restart. */
     private void assertShown(String reason, String failure) throws Exception {
         Instant at = node.clock.instant();
-        String sentence = "the backup of " + at + " to " + TEST_LOCATION + " " + failure;
+        String sentence = "The backup of " + at + " to " + TEST_LOCATION + " " + failure;
         for (int start = 0; start < 2; start++) {
             for (String list : List.of("/backups", "/backups?location=" + TEST_LOCATION)) {
                 JsonObject answer = json(node.get(list));
@@ -123,7 +123,7 @@ class LatestBackupTest {
 
     private void assertNothingShown() throws Exception {
         assertThat(failure()).isEmpty();
-        assertThat(line()).doesNotContain("; the backup of");
+        assertThat(line()).doesNotContain("The backup of");
         assertThat(node.sidecar.checks.get("backup-latest").check()).isEqualTo(HealthResult.healthy());
         assertThat(failureMetrics()).isEmpty();
     }
@@ -196,7 +196,7 @@ class LatestBackupTest {
     void aBackupThatLacksTablesIsShownWithTheirError() throws Exception {
         failSnapshots(false);
         backUpWhile("b1", StoreHooks.NONE, "completed");
-        assertShown("partial", "is partial: table orders: " + errorOfFirstTable("b1"));
+        assertShown("partial", "is partial: table orders was not backed up. " + errorOfFirstTable("b1"));
     }
 
     private String errorOfFirstTable(String id) throws Exception {
@@ -207,7 +207,7 @@ class LatestBackupTest {
     void aBackupOfWhichAllTablesFailIsShownWithTheErrorOfTheFirst() {
         failSnapshots(true);
         backUpWhile("b1", StoreHooks.NONE, "failed");
-        assertThat(failure().orElseThrow()).matches("failed: table orders: .+ \\(and 1 more\\)");
+        assertThat(failure().orElseThrow()).matches("failed: table orders and 1 more were not backed up\\. .+");
     }
 
     @Test
@@ -235,7 +235,7 @@ class LatestBackupTest {
 
         cancel(scheduledBackupWhile(StoreHooks.failingAlways(), LatestBackupTest::waits));
         node.store().setHook(StoreHooks.NONE);
-        assertShown("canceled", "was canceled");
+        assertShown("canceled", "was canceled.");
     }
 
     @Test

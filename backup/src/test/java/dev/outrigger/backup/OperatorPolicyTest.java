@@ -209,7 +209,7 @@ class OperatorPolicyTest {
         assertThat(List.of("backup", "scrub", "prove"))
                 .map(type -> host.node.jobs(type).get(0).string("state"))
                 .containsOnly("canceled");
-        assertThat(host.list().string("latest_failure")).isEqualTo("was canceled");
+        assertThat(host.list().string("latest_failure")).isEqualTo("was canceled.");
     }
 
     @Test

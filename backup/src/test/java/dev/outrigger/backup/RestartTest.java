@@ -200,7 +200,8 @@ class RestartTest {
         node.advance(Duration.ofMinutes(1));
         node.await(orphan, "failed");
         assertThat(node.job(orphan).string("last_error"))
-                .isEqualTo("the plan of this restore is gone, or cannot be read; request the restore again");
+                .isEqualTo("The record of this restore's progress is gone or unreadable, so the job cannot continue."
+                + " Check the tables, and request the restore again.");
     }
 
     @Test

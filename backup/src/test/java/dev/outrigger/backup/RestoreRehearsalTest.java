@@ -311,7 +311,7 @@ class RestoreRehearsalTest {
         });
         String restore = jobIdOf(node.post("/restore", TestNode.backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
         assertThat(node.await(job, "pending").string("last_error"))
-                .isEqualTo("a restore has priority; this job begins again after it");
+                .isEqualTo("A restore has priority. This job begins again by itself after it.");
         node.tables.setListener(StepListener.NONE);
         busy.set(false);
         node.await(restore, "completed");
@@ -333,7 +333,8 @@ class RestoreRehearsalTest {
         String job = proveUntilStaged();
         String restore = jobIdOf(node.post("/restore", TestNode.backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
         assertThat(node.await(job, "failed").string("last_error"))
-                .isEqualTo("restores had priority for too long; repeat the test restore after them");
+                .isEqualTo("The test restore has waited too long for real restores, which have priority."
+                + " Repeat it when they have ended.");
         assertThat(metrics()).contains("outrigger_backup_prove_failures_total 1");
         busy.set(false);
         node.await(restore, "completed");

@@ -333,7 +333,7 @@ class RestoreRoutesTest {
         String response = post(backupRequest("b1", "\"table_names\":[\"users\"]"));
 
         JsonObject job = node.await(jobIdOf(response), "failed");
-        assertThat(job.string("last_error")).startsWith("no table could be brought back: ");
+        assertThat(job.string("last_error")).startsWith("No table was restored. ");
         assertThat(node.plans.list()).isEmpty();
         assertThat(node.sidecar.gates.get(0).isOpen()).isTrue();
         assertThat(node.post("/jobs/" + jobIdOf(response) + "/retry", "")).startsWith("200 ");

@@ -21,7 +21,6 @@ import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -144,7 +143,7 @@ public final class BackupTask extends JobAttempt {
     /** Adds the error of the first table, since alerts and the list of jobs show only the error of the job. */
     private static String describeFailure(BackupOutcome outcome) {
         return outcome.tables().stream()
-                .flatMap(table -> table.error().stream().map(error -> Sentences.join(outcome.failure(), "The first that failed is " + table.name(), error)))
+                .flatMap(table -> table.error().stream().map(error -> withTableError("No table could be backed up, beginning with " + table.name(), error)))
                 .findFirst()
                 .orElse(outcome.failure());
     }

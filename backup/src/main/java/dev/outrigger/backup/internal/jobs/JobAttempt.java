@@ -9,7 +9,9 @@ import dev.outrigger.backup.internal.restore.UnknownTableStateException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.text.Excerpt;
 import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -25,6 +27,8 @@ import java.util.Optional;
  * <p>Used by one thread, once.
  */
 public abstract class JobAttempt {
+
+    private static final int MAX_TABLE_ERROR_CHARS = 850;
 
     protected final JobServices services;
     protected final TaskControl control;
@@ -153,6 +157,11 @@ public abstract class JobAttempt {
         return cause == IoCause.UNKNOWN
                 ? what + " because of an unexpected error. Look it up in the log of that node."
                 : cause.explain(what);
+    }
+
+    /** Puts a sentence before the error of a table. Cuts that error first, since the queue would take a third sentence for a detail. */
+    static String withTableError(String sentence, String error) {
+        return Sentences.join(sentence, Excerpt.of(error, MAX_TABLE_ERROR_CHARS));
     }
 
     private static boolean hasMessageForClients(IOException failure) {

@@ -182,7 +182,7 @@ public abstract class RestoreTask extends JobAttempt {
         TaskResult result = new TaskResult(Optional.of(document));
         JsonObject outcome = result.object().orElseThrow();
         if (outcome.string("status").equals(JobOutcome.FAILED.label())) {
-            throw TaskFailure.terminal(Sentences.join(
+            throw TaskFailure.terminal(withTableError(
                     "No table was restored",
                     outcome.objects("tables").stream()
                             .flatMap(table -> table.optionalString("error").stream())

@@ -151,7 +151,7 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
         return failed.stream()
                 .findFirst()
                 .map(table -> Sentences.join(
-                        "Table " + table.string("name")
+                        "table " + table.string("name")
                                 + (failed.size() > 1 ? " and " + (failed.size() - 1) + " more were" : " was")
                                 + " not backed up",
                         table.optionalString("error").orElse("")));
@@ -186,7 +186,13 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
 
     /** Returns what became of the backup, such as {@code failed: …}. */
     public String outcome() {
-        return Sentences.join(kind.words, error);
+        if (error.isEmpty()) {
+            return kind.words + ".";
+        }
+        // The error of a table continues the sentence, as do all errors that earlier releases have stored.
+        return Character.isLowerCase(error.charAt(0))
+                ? Sentences.join(kind.words + ": " + error)
+                : Sentences.join(kind.words, error);
     }
 
     /** Returns a sentence with time, location and outcome. */

@@ -30,7 +30,7 @@ final class TaskWorkers {
 
     /** The error of a task that was running at each crash of the process: it may be the cause, so it is not started again. */
     private static final String PROCESS_DIED = "The process has ended during each attempt at this job."
-                + " Find out why it has crashed or was killed, for example for lack of memory. Then retry the job.";
+                + " Find out why it has crashed or was killed, for example for lack of memory. Then request the job again.";
 
     private static final String NO_HANDLER = "This node does not know this type of job, which another version of the host has recorded."
                 + " Retry the job with that version, if you still need it.";

@@ -93,7 +93,8 @@ class ClusterTableBackupTest {
             BackupOutcome outcome = fixture.coordinator(FaultInjector.none()).run();
             assertThat(outcome.status()).as("after " + after).isEqualTo("partial");
             assertThat(outcome.tables().get(1).error())
-                    .hasValue("shard 2: nobody who leads it has written it within 30 s");
+                    .hasValue("Shard 2 of table orders has had no leader for 30 s."
+                + " Check that the members which keep it are running and agree on a leader. Then repeat the request.");
             fixture.assertCompleteWithoutLeftovers("after " + after, LOWER);
         }
     }
@@ -103,7 +104,8 @@ class ClusterTableBackupTest {
         ClusterBackupFixture fixture = new ClusterBackupFixture();
         fixture.members.kill(N3);
         BackupOutcome outcome = fixture.coordinator(FaultInjector.none()).run();
-        assertThat(outcome.tables().get(1).error()).hasValue("member n3: did not answer");
+        assertThat(outcome.tables().get(1).error()).hasValue("Member n3 could not do its part. Its sidecar has not answered in time."
+                + " Check that the member is running and can be reached.");
         fixture.assertCompleteWithoutLeftovers("", LOWER);
     }
 
@@ -350,7 +352,7 @@ class ClusterTableBackupTest {
                 new LastLock());
         assertThatThrownBy(backup::run)
                 .isInstanceOf(BackupConflictException.class)
-                .hasMessageContaining("expected: one that is being written");
+                .hasMessageContaining("finds no lock file that lets it write");
         fixture.assertEmpty("forged");
     }
 
@@ -376,7 +378,7 @@ class ClusterTableBackupTest {
         assertThat(outcome.tables())
                 .extracting(ManifestTable::error)
                 .first()
-                .isEqualTo(Optional.of("there is no such table"));
+                .isEqualTo(Optional.of("The cluster has no shards of this table. Check its name, and whether it has been dropped."));
         fixture.assertCompleteWithoutLeftovers("", LOWER);
     }
 

@@ -168,7 +168,8 @@ class JobRoutesTest {
     @ParameterizedTest
     @ValueSource(strings = {"none", "%2e%2e", "a%20b", "a%0a", "%c3%a4"})
     void anUnknownJobIs404(String id) {
-        String unknown = problem(404, "No such job");
+        String unknown = problem(404, "This node has no job with this id. Check the id, and ask the node that has accepted the job."
+                + " The records of old jobs are removed.");
         assertThat(get("/api/v1/jobs/" + id)).isEqualTo(unknown);
         assertThat(get("/api/v1/jobs/" + id + "/events")).isEqualTo(unknown);
         assertThat(post("/api/v1/jobs/" + id + "/cancel")).isEqualTo(unknown);
@@ -179,12 +180,12 @@ class JobRoutesTest {
     void aPendingJobCanBeCanceledAndRetried() {
         Task task = taskQueue.enqueue("backup", "");
         String path = "/api/v1/jobs/" + task.id();
-        assertThat(post(path + "/retry")).isEqualTo(problem(409, "state: pending (expected: failed or canceled)"));
+        assertThat(post(path + "/retry")).isEqualTo(problem(409, "The state of the job is pending. Only a job that has failed or was canceled can be retried."));
         assertThat(post(path + "/cancel")).isEqualTo("200 " + ended(task, "canceled", 0, NO_PROGRESS, "null", "null"));
         assertThat(post(path + "/retry")).isEqualTo("200 " + pending(task));
         taskQueue.tick();
-        assertThat(post(path + "/cancel")).isEqualTo(problem(409, "state: completed (expected: pending or running)"));
-        assertThat(post(path + "/retry")).isEqualTo(problem(409, "state: completed (expected: failed or canceled)"));
+        assertThat(post(path + "/cancel")).isEqualTo(problem(409, "The state of the job is completed. It has ended, so there is nothing to cancel."));
+        assertThat(post(path + "/retry")).isEqualTo(problem(409, "The state of the job is completed. Only a job that has failed or was canceled can be retried."));
     }
 
     @Test

@@ -60,7 +60,7 @@ class UnfinishedJobsTest {
         jobs.clock().advance(Duration.ofSeconds(10));
         assertThat(line()).isEqualTo("backup waits: the store does not answer");
         assertThat(log.lines())
-                .containsExactly("WARN backup waits, and is tried again: the store does not answer task=" + id
+                .containsExactly("WARN The backup job waits, and is tried again. the store does not answer. task=" + id
                         + " type=backup attempt=1 reason=java.io.IOException: refused");
         assertThat(log.events().get(0).getThrowableProxy()).isNull();
     }

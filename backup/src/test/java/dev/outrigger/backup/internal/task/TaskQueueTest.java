@@ -177,7 +177,7 @@ class TaskQueueTest {
 
         assertThat(manual.current(task).state()).isEqualTo(TaskState.PENDING);
         assertThat(manual.current(task).lastError())
-                .hasValue("Failed unexpectedly; the log has the reason under this id");
+                .hasValue("The job has failed with an unexpected error. Search the log of this node for the id of the job.");
     }
 
     /** Last night's backup once failed for good if the heap was full for a moment, and later, for some minutes. */
@@ -226,7 +226,8 @@ class TaskQueueTest {
         manual.tick();
 
         assertThat(manual.current(strange).state()).isEqualTo(TaskState.FAILED);
-        assertThat(manual.current(strange).lastError()).hasValue("No handler for this type of job");
+        assertThat(manual.current(strange).lastError()).hasValue("This node does not know this type of job, which another version of the host has recorded."
+                + " Retry the job with that version, if you still need it.");
         assertThat(manual.handledPayloads()).containsExactly("known");
         assertThat(manual.queue().stats().failed()).containsEntry("unknown", 1L);
     }
@@ -296,7 +297,7 @@ class TaskQueueTest {
         assertThat(manual.current(task).state()).isEqualTo(TaskState.COMPLETED);
         assertThatThrownBy(() -> manual.queue().cancel(task.id()))
                 .isInstanceOf(TaskConflictException.class)
-                .hasMessage("state: completed (expected: pending or running)");
+                .hasMessage("The state of the job is completed. It has ended, so there is nothing to cancel.");
     }
 
     @Test
@@ -309,7 +310,7 @@ class TaskQueueTest {
         Task task = manual.enqueue("bad", "");
         assertThatThrownBy(() -> manual.queue().retry(task.id()))
                 .isInstanceOf(TaskConflictException.class)
-                .hasMessage("state: pending (expected: failed or canceled)");
+                .hasMessage("The state of the job is pending. Only a job that has failed or was canceled can be retried.");
         manual.tick();
         Task retried = manual.queue().retry(task.id());
         assertThat(retried.state()).isEqualTo(TaskState.PENDING);
@@ -332,7 +333,7 @@ class TaskQueueTest {
         assertThatThrownBy(() -> manual.enqueue("note", "3"))
                 .isInstanceOfSatisfying(
                         TaskRefusedException.class, e -> assertThat(e.reason()).isEqualTo(Reason.FULL))
-                .hasMessage("pending jobs: 2 (expected: fewer, before another)");
+                .hasMessage("The node takes no further job, since 2 are pending. Try again when some have ended.");
         manual.queue().cancel(second.id());
         Task third = manual.enqueue("note", "3");
         assertThatThrownBy(() -> manual.queue().retry(second.id())).isInstanceOf(TaskRefusedException.class);

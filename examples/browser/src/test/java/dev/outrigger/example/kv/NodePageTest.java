@@ -142,7 +142,7 @@ class NodePageTest {
                 "failed-backup",
                 "is ready for traffic",
                 "backup-latest",
-                "the backup of 20",
+                "The backup of 20",
                 " failed: ",
                 "Repair the cause");
         browser.await(() -> browser.text("#facts").contains("The latest backup (just now) failed: "));

@@ -150,7 +150,7 @@ public final class FollowRestoreTask extends RestoreTask {
             String reason = obstacles.describe("The restore waits for");
             throw TaskFailure.waiting(reason + " To stop waiting, cancel the job.", new IOException(reason));
         }
-        String reason = obstacles.describe("The restore has given up after maxWait, and must be requested again. It waited for");
+        String reason = obstacles.describe("The restore must be requested again, since it has waited longer than maxWait for");
         LOG.warn("Restore {} has ended. {}", restore, reason);
         Optional<RestorePlan> plan = plans.abort(restore, reason);
         if (plan.isEmpty()) {

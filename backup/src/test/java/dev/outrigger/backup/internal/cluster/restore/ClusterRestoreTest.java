@@ -162,7 +162,7 @@ public class ClusterRestoreTest {
         fixture.round();
         PlannedTable users = fixture.plan().orElseThrow().table(USERS).orElseThrow();
         assertThat(users.state()).isEqualTo(TableState.FAILED);
-        assertThat(users.error().orElseThrow()).startsWith("member n2: ");
+        assertThat(users.error().orElseThrow()).startsWith("Member n2 could not do its part. ");
         fixture.rounds(20, backup);
         fixture.assertOld("corrupt", USERS);
         assertThat(fixture.members.get(N3).isNew(ORDERS)).isTrue();
@@ -380,7 +380,7 @@ public class ClusterRestoreTest {
         fixture.replicas.get(ORDERS).put(2, Set.of(N1));
         assertThatThrownBy(() -> fixture.members.get(N1).submit(RestoreMode.OVERWRITE))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessageContaining("has the shards [0, 1] in the backup (expected: [0, 1, 2]");
+                .hasMessageContaining("has the shards [0, 1] in the backup, but [0, 1, 2] in this cluster");
         assertThat(fixture.plans.list()).isEmpty();
     }
 
