@@ -145,7 +145,7 @@ final class CheckpointDirectory {
         try {
             FileTree.delete(root);
         } catch (IOException e) {
-            LOG.warn("The checkpoint in {} cannot be deleted. Delete it, or restart the node", root, e);
+            LOG.warn("The checkpoint in {} cannot be deleted. Delete it, or restart the node.", root, e);
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.host.UnixFile;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ final class CheckpointFiles {
             FileTree.delete(excluded);
         }
         if (!listing.excludedNames.isEmpty()) {
-            warnings.add("excluded from table " + table.name + ": " + listing.excludedNames);
+            warnings.add(listing.describeExcluded(table.name));
         }
         live.findMoved(listing.files.stream().map(Entry::name).toList()).ifPresent(this::warnOfMoved);
         boolean hasOwnLinks = table.openSnapshots.get() > 0;
@@ -75,9 +76,10 @@ final class CheckpointFiles {
 
     /** No failure, since an open action may import the files from where the checkpoint has them. */
     private void warnOfMoved(String name) {
-        warnings.add("the checkpoint of table " + table.name + " has " + quoted(name) + " in another directory."
+        warnings.add("The checkpoint of table " + table.name + " has " + quoted(name) + " in another directory."
                 + " After a restore, the engine may not find its files, and start empty."
-                + " Let the action write each file to the path that it has within the table");
+                + " The application's developer must let the checkpoint action write each file to the path"
+                + " that it has within the table.");
     }
 
     /** Lists the files only now, since a fingerprint that opens the copy with the engine may have changed them. */
@@ -135,8 +137,9 @@ final class CheckpointFiles {
 
     private static TableException nothing(String written) {
         return new TableException(
-                "The checkpoint action has written " + written
-                        + ". It must create the directory that it gets, and write the files of the table into it before it returns");
+                "The application's checkpoint action has written " + written
+                        + ". Its developer must make it create the directory that it gets, and write the files of"
+                + " the table into it before it returns.");
     }
 
     /** @param unix empty if the file system has no modes */
@@ -187,10 +190,12 @@ final class CheckpointFiles {
         }
 
         private TableException unreadable(String name, IOException failure) {
+            IoCause cause = IoCause.of(failure);
+            boolean isOfAction = cause == IoCause.DENIED || cause == IoCause.MISSING;
             return new TableException(
-                    "The file " + quoted(name.isEmpty() ? "." : name) + " of the checkpoint cannot be read: "
-                            + TableException.reasonOf(failure)
-                            + ". The action must leave a complete copy that the process may read",
+                    "Cannot read the file " + quoted(name.isEmpty() ? "." : name) + " of the checkpoint: " + cause.clause() + ". "
+                            + (isOfAction ? "The application's developer must make the checkpoint action leave a complete copy that"
+                + " the process may read." : cause.remedy()),
                     failure);
         }
     }

@@ -68,8 +68,9 @@ final class CheckpointLinks {
         for (LiveFile file : linked) {
             if (file.bytes() > 0 && !open.isKnown() && settings.changedInPlace.test(file.name())) {
                 throw new TableException("The checkpoint has a hard link to " + quoted(file.name())
-                        + ", which changedInPlace names, and this system does not tell whether that file is locked."
-                        + " Let the engine copy the file, or name it with excluded");
+                        + ", which changedInPlace() names, and this system does not tell whether that file is locked."
+                        + " The application's developer must let the checkpoint copy the file, or leave it out with"
+                + " excluded() if backups do not need it.");
             }
             try {
                 secure(file, open.of(file.identity()));

@@ -182,7 +182,7 @@ final class CheckpointRun {
         try {
             return call.call();
         } catch (Exception | Error e) {
-            throw new TableException("The " + what + " has failed. Repair the cause that the log names", e);
+            throw new TableException(TableException.explain("The application's " + what + " has failed", e), e);
         } finally {
             Thread.interrupted(); // The host may have set the flag, and no file could be copied then.
         }
@@ -191,7 +191,7 @@ final class CheckpointRun {
     private void enter(Step next) throws TableException {
         step = next;
         if (outcome.get() != null) {
-            throw new TableException("The backup has abandoned the checkpoint");
+            throw new TableException("The backup has abandoned the checkpoint.");
         }
     }
 
@@ -205,7 +205,8 @@ final class CheckpointRun {
         for (worker.join(pollMillis); worker.isAlive(); worker.join(pollMillis)) {
             CurrentJob.throwIfStopped();
             if (isStopped) {
-                throw new TableException("DirectoryTables was closed during the checkpoint. Back the table up again");
+                throw new TableException("The application has closed its DirectoryTables during the checkpoint, as it does when it"
+                + " shuts down. Request the backup again when the node is back.");
             }
             space.requireReserve(directory);
             long now = settings.nanoTime.getAsLong();
@@ -227,12 +228,12 @@ final class CheckpointRun {
 
     private TableException timedOut(Step current) {
         String what = switch (current) {
-            case ACTION -> "The checkpoint action has neither returned nor added to its copy";
+            case ACTION -> "The application's checkpoint action has neither returned nor added to its copy";
             case FILES -> "The files of the checkpoint could not be read";
             case FINGERPRINT -> "The fingerprint of the checkpoint has not returned";
         };
         return new TableException(what + " within " + settings.checkpointTimeout.toSeconds()
-                + " s. If it hangs, restart the node. If it needs more time, raise checkpointTimeout");
+                + " s. If it hangs, restart the node. If it needs more time, the application's developer can raise checkpointTimeout().");
     }
 
     private void clean(Thread worker, CheckpointDirectory directory) {

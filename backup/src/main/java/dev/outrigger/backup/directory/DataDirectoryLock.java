@@ -8,6 +8,8 @@ import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +51,7 @@ final class DataDirectoryLock implements Closeable {
             if (lock.isPresent()) {
                 lock.get().close();
             }
-            throw new IOException("Cannot open the tables in " + shown + ". " + describeUnfinished(own));
+            throw new IOException(Sentences.join("Cannot open the tables in " + shown, describeUnfinished(own)));
         }
         if (lock.isPresent()) {
             deleteStaged(own);
@@ -91,11 +93,18 @@ final class DataDirectoryLock implements Closeable {
             } catch (
                     IOException
                             e) { // Some network file systems have no locks, and a full disk has no space for the file.
-                LOG.warn("It is unknown whether another process uses {}", shown, e);
+                LOG.warn(
+                        "Cannot lock the data directory {}: {}."
+                + " This process goes on without the lock, so make sure that no other node or backup tool"
+                + " uses the directory.",
+                        shown,
+                        IoCause.of(e).clause(),
+                        e);
                 return Optional.empty();
             }
         }
-        throw new IOException("root: another process uses " + shown + " (expected: one that has ended)");
+        throw new IOException("Another process uses the data directory " + shown + ": a node, or the backup tool during a restore."
+                + " Stop that process or wait until it has ended, or give this node a directory of its own.");
     }
 
     /** Fails if another process has the lock. */

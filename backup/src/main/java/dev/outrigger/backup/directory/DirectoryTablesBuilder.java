@@ -185,7 +185,8 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
     public DirectoryTablesBuilder tables(Predicate<String> isTable) {
         if (isOneTable) {
             throw new IllegalStateException(
-                    "tables: set after oneTable (expected: excluded, to leave out a part of the table)");
+                    "A builder from oneTable() has only one table, so tables() cannot be set."
+                + " Use excluded() to leave out a part of the table.");
         }
         this.tables = Optional.of(requireNonNull(isTable, "isTable"));
         return this;

@@ -29,7 +29,7 @@ record FailedSnapshot(Throwable failure) implements TableSnapshot {
                 throw failure instanceof TableException e
                         ? e
                         : new TableException(
-                                "the host could not close, read or open the table; the log has more", failure);
+                                TableException.explain("The table could not be closed, read or opened for its snapshot", failure), failure);
             }
         });
     }

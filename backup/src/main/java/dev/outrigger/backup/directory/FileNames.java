@@ -10,7 +10,7 @@ import java.util.List;
 /** Names of files for one message: the first ones, and how many there are. Used by one thread. */
 final class FileNames {
 
-    static final String LOCALE_REMEDY = "a name in the locale of the process; start it with LC_ALL=C.UTF-8, or rename";
+    
 
     private static final int MAX_SHOWN = 8;
 

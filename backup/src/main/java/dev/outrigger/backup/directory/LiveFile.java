@@ -5,6 +5,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,10 +33,12 @@ record LiveFile(String name, @Nullable Object identity, long bytes, long modifie
     }
 
     static TableException unreadable(String name, IOException failure) {
+        IoCause cause = IoCause.of(failure);
+        String what = name.isEmpty() ? "the directory" : "the file " + quoted(name);
+        // To leave out a file that the disk cannot read would only hide the damage.
+        String otherwise = cause == IoCause.DENIED && !name.isEmpty() ? TableException.EXCLUDE : "";
         return new TableException(
-                "file: " + quoted(name.isEmpty() ? "." : name) + " cannot be read: " + TableException.reasonOf(failure)
-                        + " (expected: one that the process may read, or that excluded names)",
-                failure);
+                Sentences.join(cause.explain("Cannot read " + what + " of the table"), otherwise), failure);
     }
 
     /** Tells whether length or time show a change since the snapshot. Growth is one too, unless it is expected: it can hide another. */

@@ -133,7 +133,7 @@ final class LiveTable {
             reopen();
             if (!isClosingExplained.getAndSet(true)) {
                 long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
-                LOG.info("Table {} was closed for {} ms to take its snapshot: {}", name, millis, reason);
+                LOG.info("Table {} was closed for {} ms to take its snapshot. {}", name, millis, reason);
             }
         }
     }
@@ -154,7 +154,7 @@ final class LiveTable {
         try {
             settings.opener.run(name);
         } catch (Exception | OutOfMemoryError e) {
-            LOG.warn("The host could not open table {} after a snapshot; one more attempt", name, e);
+            LOG.warn("The application could not open table {} after a snapshot. The node tries again.", name, e);
             interrupted |= Thread.interrupted();
             settings.opener.run(name);
         } finally {

@@ -28,19 +28,19 @@ final class RemovedFiles extends TableVisitor {
         if (!Files.isDirectory(directory, NOFOLLOW_LINKS)) {
             return Optional.empty();
         }
-        String warning = "replacing table " + table + " removes what backups leave out: ";
+        String warning = "Replacing table " + table + " removes what backups leave out";
         RemovedFiles found = new RemovedFiles(directory, settings);
         try {
             found.walk();
         } catch (IOException | RuntimeException e) {
             LOG.warn("The files of table {} that backups leave out cannot be listed", table, e);
-            return Optional.of(warning + "it is not known whether there is any; the log has more");
+            return Optional.of(warning + ". Whether there is any is unknown, since the table cannot be listed. The node's log has the error.");
         }
         return Stream.of(found.excludedNames, found.names)
                 .filter(some -> !some.isEmpty())
                 .map(FileNames::toString)
                 .reduce((first, second) -> first + ", " + second)
-                .map(warning::concat);
+                .map(names -> warning + ": " + names + ".");
     }
 
     @Override

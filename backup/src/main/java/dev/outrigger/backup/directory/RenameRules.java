@@ -95,7 +95,7 @@ final class RenameRules {
                 return Optional.of(RestoreObstacle.of(
                         table,
                         "the process may not write to " + quoted(String.valueOf(written.getFileName())),
-                        "Let the user of the process write to that directory"));
+                        "Let the user of the process write to that directory, and check that its volume is not mounted read-only"));
             }
         }
         return isKeptByStickyBit(directory)

@@ -8,6 +8,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,8 +102,8 @@ final class Reopening implements ClosedTables {
     }
 
     private void add(TableName table, String job, DirectoryTables.TableAction preparation, Throwable failure) {
-        String reason = "a " + job + " has closed table " + table + ", and it could not be opened again";
-        LOG.error("The node keeps trying to open a table: {}", reason, failure);
+        String reason = "A " + job + " has closed table " + table + ", and it could not be opened again";
+        LOG.error("{}. The node keeps trying.", reason, failure);
         synchronized (this) {
             Closed before = closed.get(table);
             Pauses.Pause untilOpen = before == null ? JobPauses.current().begin() : before.untilOpen;
@@ -123,7 +124,7 @@ final class Reopening implements ClosedTables {
     /** Returns the error for a job, if the table is closed. */
     synchronized Optional<String> reasonOf(TableName table) {
         return Optional.ofNullable(closed.get(table))
-                .map(found -> found.reason + ". The node keeps trying; repair the cause that the log names");
+                .map(found -> found.reason + ". The node keeps trying. Repair the cause, which the node's log has as an error.");
     }
 
     /** Returns the failure of a job so that it says whether the table is closed. An interrupt stays what it is. */
@@ -132,8 +133,8 @@ final class Reopening implements ClosedTables {
         if (reason.isEmpty() || failure instanceof InterruptedException || failure instanceof TableExistsException) {
             return failure;
         }
-        String own = failure instanceof TableException ? failure.getMessage() + "; " : "";
-        return new TableException(own + reason.get(), failure);
+        String own = failure instanceof TableException ? String.valueOf(failure.getMessage()) : "";
+        return new TableException(Sentences.join(own, reason.get()), failure);
     }
 
     /**
@@ -153,7 +154,7 @@ final class Reopening implements ClosedTables {
         suspended.add(table);
         try {
             if (opening.contains(table)) {
-                LOG.info("A job waits until the call of the host that opens table {} returns", table);
+                LOG.info("A job waits until the call of the application that opens table {} returns", table);
             }
             while (opening.contains(table)) {
                 wait();
@@ -167,7 +168,7 @@ final class Reopening implements ClosedTables {
     /** Suspends the tries for a caller that cannot wait, and fails if one runs. */
     synchronized void suspendNow(TableName table) throws TableException {
         if (opening.contains(table)) {
-            throw new TableException(reasonOf(table).orElse("the host is still opening the table; try again"));
+            throw new TableException(reasonOf(table).orElse("The application is still opening table " + table + ". Request the backup again when it is open."));
         }
         suspended.add(table);
     }
@@ -325,7 +326,7 @@ final class Reopening implements ClosedTables {
     private void openUnderLock(Closed due) throws Exception {
         Optional<Lock> lock = settings.writeLock.map(locks -> locks.apply(due.table));
         if (lock.isPresent() && !lock.get().tryLock(LOCK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
-            throw new TimeoutException("another thread holds the writeLock of the table");
+            throw new TimeoutException("Another thread of the application holds the writeLock of the table.");
         }
         try {
             if (begin(due)) {

@@ -75,9 +75,9 @@ final class RestoreCloser {
             if (!isNew) {
                 note(table); // The next attempt may find no open file.
                 throw new TableException(
-                        "The close action has failed for table " + TableException.quoted(table.value())
+                        "The application's close action has failed for table " + TableException.quoted(table.value())
                                 + ", whose directory is gone, so the engine may still use its old files."
-                                + " Fix the error in the log, or restart the node. Then restore again",
+                                + " Fix the error in the log, or restart the node. Then restore again.",
                         e);
             }
             LOG.debug("The close action has failed for table {}, which is new to this process", table, e);
@@ -121,7 +121,8 @@ final class RestoreCloser {
             settings.closer.run(table);
             data.unclosed.requireNone(table);
         } catch (Exception | Error e) { // The old table must return in any case.
-            LOG.error("The host may still use the rejected files of table {}. Restart the node", table, e);
+            LOG.error("The application could not close table {} after a failed restore, and may still use the"
+                + " files of that restore. Restart the node.", table, e);
         }
     }
 

@@ -7,8 +7,10 @@ import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -60,11 +62,10 @@ final class SingleDirectory extends DataDirectory {
         Path parent = directory.getParent();
         if (parent == null || (Files.exists(directory) && !Files.isDirectory(directory))) {
             throw new IOException(
-                    "directory: " + settings.root + " (expected: a directory that has only the files of the engine)");
+                    "The data directory " + settings.root + " is " + (parent == null ? "the root of the file system" : "a file") + ". Give the path of a directory that has only the files of the engine.");
         }
         if (Files.isSymbolicLink(settings.root) && !Files.exists(parent)) {
-            throw new IOException("directory: " + settings.root + " is a link into " + parent
-                    + ", which is missing (expected: its volume is mounted, and that directory exists)");
+            throw new IOException("The data directory " + settings.root + " is a link into " + parent + ", which is missing. Mount its volume, or correct the link.");
         }
         try {
             if (!createsParent && Files.notExists(parent)) {
@@ -74,8 +75,10 @@ final class SingleDirectory extends DataDirectory {
             return new SingleDirectory(settings, directory, chooseOwn(settings, parent, directory));
         } catch (FileSystemException e) {
             throw new IOException(
-                    "directory: " + settings.root + " cannot be used: " + TableException.reasonOf(e) + " (expected: "
-                            + e.getFile() + " is a directory that the user of this process owns and may write to)",
+                    "Cannot use the data directory " + settings.root + ": " + IoCause.of(e).clause() + " at " + e.getFile() + ". "
+                            + (e instanceof AccessDeniedException || e instanceof FileAlreadyExistsException
+                                    ? "That must be a directory that the user of this process owns and may write to."
+                                    : IoCause.of(e).remedy()),
                     e);
         }
     }
@@ -90,7 +93,7 @@ final class SingleDirectory extends DataDirectory {
         Path path = ReservedDirectories.realPath(given);
         for (int links = 0; Files.isSymbolicLink(path); links++) {
             if (links == MAX_LINKS) {
-                throw new TableException("directory: is a loop of symbolic links (expected: a link to a directory)");
+                throw new TableException(IoCause.LINK_LOOP.explain("Cannot use the data directory"));
             }
             path = ReservedDirectories.realPath(path.resolveSibling(Files.readSymbolicLink(path)));
         }
@@ -140,8 +143,7 @@ final class SingleDirectory extends DataDirectory {
     public void reserve(String content, Path other) {
         if (containsByName(other)) {
             throw new IllegalArgumentException(
-                    "directory: " + settings.root + " holds " + content + " in " + other
-                            + ", which a restore would replace (expected: the state directory and the roots of backups outside it)");
+                    "The data directory " + settings.root + " holds " + content + " in " + other + ", which a restore would replace. Choose a state directory and backup locations outside it.");
         }
         reserved.put(other.toAbsolutePath(), content);
     }
@@ -223,9 +225,9 @@ final class SingleDirectory extends DataDirectory {
     }
 
     private static String describeOther(TableName table) {
-        return "table: " + quoted(table.value()) + " (expected: '" + TABLE + "', the only table of this node)."
+        return "This node has only the table '" + TABLE + "', and cannot have a table " + quoted(table.value()) + "."
                 + " If a table of the backup has all files of the engine, restore it under that name with rename."
-                + " To get the files elsewhere, use extract of the backup tool";
+                + " To get the files elsewhere, use extract of the backup tool.";
     }
 
     @Override
@@ -237,7 +239,7 @@ final class SingleDirectory extends DataDirectory {
 
     /** Finds what makes backups wrong too. */
     private Optional<RestoreObstacle> findMisplaced() throws IOException {
-        String cause = "table: '" + TABLE + "' can be neither backed up nor replaced, since ";
+        String cause = "Table '" + TABLE + "' can be neither backed up nor replaced, since ";
         if (!resolve(settings.root).equals(directory)) {
             return Optional.of(new RestoreObstacle(
                     cause + "its path leads to another directory than at the start", "Restart the node"));
@@ -265,6 +267,7 @@ final class SingleDirectory extends DataDirectory {
 
     @Override
     public List<String> warnings() throws IOException {
-        return exists(TABLE) ? List.of() : List.of("the directory of table " + TABLE + " is empty or missing");
+        return exists(TABLE) ? List.of() : List.of("The directory of table " + TABLE + " is empty or missing, so there is nothing to back up."
+                + " If it should have data, check that its volume is mounted.");
     }
 }

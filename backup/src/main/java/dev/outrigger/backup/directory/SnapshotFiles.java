@@ -119,8 +119,9 @@ final class SnapshotFiles extends TableVisitor {
         } else if (moment.open().isStillLocked(attributes.fileKey())) {
             throw new TableInUseException(
                     name,
-                    "is still locked after its table was closed, and to read it would drop the lock"
-                            + " (expected: a close action that shuts the engine down, or excluded for a file that the engine does not use)");
+                    "is still locked after the application has closed its table, and to read it would drop the"
+                + " lock. The application's developer must make the close action shut the engine down, or"
+                + " leave the file out with excluded() if the engine does not use it.");
         }
         boolean isOverwritten = isInPlace || (!isDeclared && (use.writes() || use.maps()));
         LiveFile file = LiveFile.of(name, attributes, !isOverwritten && (isDeclared || use.appends()));
@@ -141,20 +142,20 @@ final class SnapshotFiles extends TableVisitor {
         if (use.locks()) {
             throw new TableInUseException(
                     name,
-                    "is locked. If it holds no data, select it with excluded(); otherwise the table has to be closed");
+                    "is locked. If it holds no data, the application can leave it out with excluded();"
+                + " otherwise the table has to be closed.");
         }
         if (use.writes() && !isDeclared) {
             throw new TableInUseException(
                     name,
-                    "is open for writing. Select it with excluded() if backups do not need it. Select it with"
-                            + " appendOnly() if it only grows and all background work of the engine holds the"
-                            + " writeLock; otherwise the table has to be closed");
+                    "is open for writing. The application can name it with excluded() if backups do not need"
+                + " it, or with appendOnly() if it only grows and all background work of the engine holds"
+                + " the writeLock; otherwise the table has to be closed.");
         }
         if (isInPlace && !moment.open().isKnown()) {
             throw new TableInUseException(
                     name,
-                    "is named by changedInPlace, and this system does not tell whether it is locked."
-                            + " excluded avoids this if it is not needed");
+                    "is named by changedInPlace(), and this system does not tell whether it is locked. " + TableException.EXCLUDE);
         }
     }
 
@@ -172,10 +173,11 @@ final class SnapshotFiles extends TableVisitor {
         return new TableInUseException(
                 name,
                 isClosed
-                        ? "was changed while its table was closed (expected: nobody uses it then, not even another process,"
-                                + " or excluded names it)"
-                        : "was changed without the write lock. Background work that holds the lock avoids this,"
-                                + " and so does excluded if the file is not needed");
+                        ? "was changed while its table was closed for the snapshot."
+                + " Stop any other process that writes to it; otherwise the application's close action does"
+                + " not stop all writes. " + TableException.EXCLUDE
+                        : "was changed without the write lock. The application avoids this if its background work"
+                + " holds the lock, or with excluded() if backups do not need the file.");
     }
 
     private void addLinked(LiveFile file, int number, boolean isActive, boolean isImmutable) throws IOException {
@@ -224,11 +226,9 @@ final class SnapshotFiles extends TableVisitor {
         } catch (EOFException | ClosedByInterruptException e) {
             throw e;
         } catch (IOException e) {
-            IOException named = FileFailures.at(copy, e);
-            throw new TableException(
-                    "file: " + quoted(file.name()) + " cannot be copied: " + TableException.reasonOf(named)
-                            + " (expected: a data directory that works and has space)",
-                    named);
+            throw TableException.ofDisk(
+                    "Cannot copy the file " + quoted(file.name()) + " within the data directory for the snapshot",
+                    FileFailures.at(copy, e));
         }
     }
 

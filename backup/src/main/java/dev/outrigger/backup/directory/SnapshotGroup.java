@@ -11,6 +11,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,8 @@ final class SnapshotGroup implements Closeable {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private static final String NO_LOCK =
-            "no writeLock is set. With one the table stays open, unless the host has its files locked or open for writing";
+            "The application has set no writeLock()."
+                + " With one the table stays open, unless its files are locked or open for writing.";
 
     private final DirectoryTablesBuilder settings;
     private final List<LiveTable> tables;
@@ -144,7 +146,7 @@ final class SnapshotGroup implements Closeable {
         String reason = NO_LOCK;
         if (table.reopening.reasonOf(table.name).isPresent()) {
             // Files that the host cannot open must not become a good backup, which would displace older ones.
-            reason = "an earlier job had left it closed";
+            reason = "An earlier job had left it closed.";
         } else if (settings.writeLock.isPresent()) {
             try {
                 return take(table, links, moment, false);
@@ -160,8 +162,9 @@ final class SnapshotGroup implements Closeable {
 
     static void requireDirectory(LiveTable table) throws TableException {
         if (!Files.isDirectory(table.directory, NOFOLLOW_LINKS)) {
-            throw new TableException("table: " + TableException.quoted(table.name.value())
-                    + " is a link or a file (expected: a directory, or a name that the setting tables leaves out)");
+            throw new TableException("Table " + TableException.quoted(table.name.value()) + " is a symbolic link or a file, and backups take only directories."
+                + " Stop the node, and put the directory itself there."
+                + " If it is no table, the application's developer can leave it out with tables().");
         }
     }
 
@@ -171,13 +174,13 @@ final class SnapshotGroup implements Closeable {
         if (isClosed) { // Only a warning, since files as after a crash are better than no backup.
             table.unclosed
                     .examine(table.name, moment.open())
-                    .ifPresent(found -> warnings.add(found.describe() + ". This backup may lack the latest writes"));
+                    .ifPresent(found -> warnings.add(Sentences.join("This backup may lack the latest writes", found.describe())));
         }
         StaleFiles stale = requireNonNull(staleFiles.get(table));
         SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, stale, isClosed);
         List<ShardFile> files = visitor.take();
         if (!visitor.excludedNames.isEmpty()) {
-            warnings.add("excluded from table " + table.name + ": " + visitor.excludedNames);
+            warnings.add(visitor.describeExcluded(table.name));
         }
         TableDescription description =
                 visitor.collected.modes.describe(table.name, visitor.emptyDirectories, warnings::add);

@@ -28,12 +28,12 @@ final class SnapshotModes {
         FileNames omitted = new FileNames();
         TableDescription description = DirectorySchema.describe(emptyDirectories, files, directories, omitted::add);
         if (!omitted.isEmpty()) {
-            warnings.accept("table " + name + " has too many empty directories, and is without " + omitted);
+            warnings.accept("Table " + name + " has too many empty directories to record them all. A restore does not create " + omitted + ". Remove the empty directories that the application does not need.");
         }
         if (!files.isExact() || !directories.isExact()) {
-            warnings.accept("table " + name + " has too many files with different modes to record them all."
+            warnings.accept("Table " + name + " has too many files with different modes to record them all."
                     + " A restore may give their group fewer permissions, and their owner more."
-                    + " To avoid that, give most files the same mode");
+                    + " To avoid that, give most files the same mode.");
         }
         return description;
     }

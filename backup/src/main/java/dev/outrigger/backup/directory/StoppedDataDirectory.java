@@ -96,7 +96,7 @@ final class StoppedDataDirectory implements StoppedTables {
         }
         try { // The tool creates what is missing, so only the name can be wrong.
             data.directory(table);
-            return data.whyNoTable(table).map(why -> "table: '" + table + "' is no table: " + why);
+            return data.whyNoTable(table).map(why -> Subdirectories.describeTaken(table, why));
         } catch (TableException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -26,7 +27,9 @@ final class Subdirectories extends DataDirectory {
     /** So that the stand-in is a valid name, whatever its characters are. */
     private static final int STAND_IN_CHARACTERS = 24;
 
-    private static final String ALLOW_WRITES = "Let the user of the process write to the data directory";
+    private static final String ALLOW_WRITES = "Let the user of the process write to the data directory, and check that its volume is not"
+                + " mounted read-only";
+    private static final String RENAME = "Restore the table under another name, with rename in the request.";
 
     private final Path root;
     private final Path realRoot;
@@ -141,10 +144,8 @@ final class Subdirectories extends DataDirectory {
         Optional<String> file = dataLeftOut(table.value());
         if (file.isPresent()) {
             throw new TableException(
-                    "directory: " + quoted(table.value()) + " is left out since "
-                            + whyNoTable(table).orElseThrow() + ", but it has other data too, such as "
-                            + quoted(file.get())
-                            + " (expected: the state and the roots of backups outside the tables, or a name that the setting tables leaves out)");
+                    "The directory " + quoted(table.value()) + " is not backed up, since " + whyNoTable(table).orElseThrow() + ", but it has other data too, such as " + quoted(file.get()) + ". Move the state directory and the backups out of it."
+                + " If it is no table, the application's developer can leave it out with tables().");
         }
     }
 
@@ -198,9 +199,11 @@ final class Subdirectories extends DataDirectory {
         }
         for (Path entry : FileTree.list(root)) {
             if (nameOf(entry).isEmpty() && standIn(entry).equals(table)) {
-                throw new TableException("directory: " + quoted(String.valueOf(entry.getFileName()))
-                        + " cannot be the name of a table (expected: at most 96 bytes when percent-encoded, and "
-                        + FileNames.LOCALE_REMEDY + " the directory)");
+                throw new TableException("The directory " + quoted(String.valueOf(entry.getFileName())) + " cannot be backed up, since its name "
+                        + (FileNames.isExact(root.relativize(entry))
+                                ? "is too long for a table. Rename it to at most 96 characters; each byte other than a"
+                + " letter, a digit, '.', '_' or '-' counts as three."
+                                : "is not valid in the locale of this process. " + TableException.USE_UTF_8 + ", or rename the directory if its name is not UTF-8."));
             }
         }
     }
@@ -234,10 +237,9 @@ final class Subdirectories extends DataDirectory {
                             && root.equals(directory.getParent())
                             && name.equals(String.valueOf(directory.getFileName()))
                     ? Optional.empty()
-                    : Optional.of("table: " + quoted(name)
-                            + " (expected: the name of a directory, without a dot at its start)");
+                    : Optional.of("This node cannot have a table " + quoted(name) + ", since each table is a directory. Use a name without a slash, and without a dot at its start.");
         } catch (InvalidPathException e) {
-            return Optional.of("table: " + quoted(name) + " (expected: " + FileNames.LOCALE_REMEDY + " the table)");
+            return Optional.of("The name of table " + quoted(name) + " is not valid for a directory in the locale of this process. " + TableException.USE_UTF_8 + ", or use another name.");
         }
     }
 
@@ -247,12 +249,12 @@ final class Subdirectories extends DataDirectory {
         if (malformed.isPresent()) {
             return malformed;
         }
-        Optional<String> reason = whyNoTable(table).map(why -> "is no table: " + why);
+        Optional<String> reason = whyNoTable(table);
         if (reason.isEmpty() && Files.isRegularFile(directory(table), NOFOLLOW_LINKS)) {
-            reason = Optional.of("would replace a file that is no table");
+            reason = Optional.of("it is a file");
         }
         return reason.isPresent()
-                ? reason.map(why -> "table: " + quoted(table.value()) + " " + why + " (expected: another name)")
+                ? reason.map(why -> Sentences.join(describeTaken(table, why), RENAME))
                 : renameRules().check(table, realDirectory(table)).map(RestoreObstacle::describe);
     }
 
@@ -270,9 +272,14 @@ final class Subdirectories extends DataDirectory {
             }
         }
         if (obstacles.isEmpty() && !RenameRules.mayChange(root) && Files.exists(root)) { // A new disk has no table yet.
-            obstacles.add(new RestoreObstacle("the process may not change the data directory", ALLOW_WRITES));
+            obstacles.add(new RestoreObstacle("The process may not change the data directory", ALLOW_WRITES));
         }
         return obstacles;
+    }
+
+    /** @param why a clause, such as "it holds backups" */
+    static String describeTaken(TableName table, String why) {
+        return "A restore may not replace " + quoted(table.value()) + " in the data directory, which is no table: " + why + ".";
     }
 
     private RenameRules renameRules() throws IOException {
@@ -295,7 +302,7 @@ final class Subdirectories extends DataDirectory {
             }
         }
         return byReason.entrySet().stream()
-                .map(entry -> "left out " + entry.getValue() + ": " + entry.getKey())
+                .map(entry -> "The backup leaves out " + entry.getValue() + " in the data directory: " + entry.getKey() + ".")
                 .toList();
     }
 }

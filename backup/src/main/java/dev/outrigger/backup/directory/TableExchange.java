@@ -137,7 +137,9 @@ final class TableExchange {
                 throw new FileAlreadyExistsException(
                         table.toString(),
                         replaced.toString(),
-                        "both exist after an interrupted restore (expected: no new table before DirectoryTables is open)");
+                        "A restore was interrupted after it had moved the table to the second path, and a new"
+                + " table has appeared at the first. Move the new one away and start again, which puts the"
+                + " old table back. The application must create no table before it opens DirectoryTables.");
             }
             move(replaced, table);
         }

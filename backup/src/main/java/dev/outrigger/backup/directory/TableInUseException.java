@@ -9,6 +9,6 @@ final class TableInUseException extends TableException {
 
     /** @param reason what the host does with the file, and which setting avoids it */
     TableInUseException(String file, String reason) {
-        super("file " + quoted(file) + " " + reason);
+        super("The file " + quoted(file) + " " + reason);
     }
 }

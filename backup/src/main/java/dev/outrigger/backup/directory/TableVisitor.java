@@ -3,6 +3,7 @@ package dev.outrigger.backup.directory;
 import static dev.outrigger.backup.internal.host.TableException.quoted;
 
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -54,18 +55,22 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
         Files.walkFileTree(table, this);
     }
 
+    /** Returns the warning that names what the walk has left out. */
+    final String describeExcluded(TableName name) {
+        return "As the application asks with excluded(), the backup of table " + name + " leaves out " + excludedNames + ".";
+    }
+
     final void requireStorable(String name, Path path, BasicFileAttributes attributes) throws TableException {
         if (!FileNames.isExact(table.relativize(path))) {
-            throw new TableException("file: " + quoted(name) + " has a name that this process cannot read (expected: "
-                    + FileNames.LOCALE_REMEDY + " the file)");
+            throw new TableException("The name of the file " + quoted(name) + " is not valid in the locale of this process. " + TableException.USE_UTF_8 + ", or rename the file if its name is not UTF-8.");
         }
         if (name.indexOf('\\') >= 0) {
             throw new TableException(
-                    "file: " + quoted(name) + " (expected: no backslash; rename the file, or name it with excluded)");
+                    "The file " + quoted(name) + " has a backslash in its name, which backups cannot store. Rename the file. " + TableException.EXCLUDE);
         }
         if (!attributes.isRegularFile()) {
-            throw new TableException("file: " + quoted(name)
-                    + " is a link, a socket or a device (expected: a regular file, or one that excluded names)");
+            throw new TableException("The file " + quoted(name) + " is a link, a socket or a device, which backups cannot store."
+                + " Move it out of the table, or replace a link by its target. " + TableException.EXCLUDE);
         }
     }
 

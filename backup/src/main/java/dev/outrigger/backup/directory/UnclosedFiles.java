@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 final class UnclosedFiles {
 
-    private static final String REMEDY = "Make the close action shut the engine down. Until then, stop the node and"
+    private static final String REMEDY = "The application's developer must make the close action shut the engine down. Until then, stop the node and"
             + " restore with the backup tool. Use excluded() only for a file that the engine does not use";
 
     private final DirectoryTablesBuilder settings;
@@ -46,7 +46,7 @@ final class UnclosedFiles {
             return Optional.empty();
         }
         RestoreObstacle obstacle =
-                RestoreObstacle.of(table, "the host's close action has left " + files + " open for writing", REMEDY);
+                RestoreObstacle.of(table, "the application's close action has left " + files + " open for writing", REMEDY);
         obstacles.put(table, obstacle);
         return Optional.of(obstacle);
     }

@@ -82,7 +82,8 @@ public record DirectorySchema(
                     json.optionalObject(DIRECTORY_MODES).map(TableModes::read));
         } catch (JsonFormatException | IllegalArgumentException e) {
             throw new TableException(
-                    "The metadata of the table lists its directories and modes in an unknown form. Use another backup",
+                    "The backup lists the directories and modes of the table in a form that this version does"
+                + " not know. Restore it with the version that has written it, or restore another backup.",
                     e);
         }
     }

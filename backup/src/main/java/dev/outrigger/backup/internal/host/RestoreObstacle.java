@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.host;
 
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.text.Sentences;
 
 /**
  * What keeps a restore from replacing a table. Clients read it, so it has no path of this machine.
@@ -13,11 +14,11 @@ public record RestoreObstacle(String cause, String remedy) {
     /** Creates one whose cause ends with a clause, such as "it is a mount point". */
     public static RestoreObstacle of(TableName table, String since, String remedy) {
         return new RestoreObstacle(
-                "table: " + TableException.quoted(table.value()) + " cannot be replaced, since " + since, remedy);
+                "Table " + TableException.quoted(table.value()) + " cannot be replaced, since " + since, remedy);
     }
 
     /** Returns cause and remedy as one message. */
     public String describe() {
-        return cause + ". " + remedy;
+        return Sentences.join(cause, remedy);
     }
 }

@@ -108,13 +108,13 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
         try {
             Path directory = table.resolve(name).normalize();
             if (!directory.startsWith(table)) {
-                throw new TableException("directory: " + quoted(name) + " (expected: one within the table)");
+                throw new TableException("The backup lists the directory " + quoted(name) + ", which is outside its table. No node writes that, so restore another backup, and check"
+                + " who can write to the location.");
             }
             return directory;
         } catch (InvalidPathException e) {
             throw new TableException(
-                    "directory: " + quoted(name)
-                            + " (expected: a name in the locale of the process; start it with LC_ALL=C.UTF-8)",
+                    "Cannot create the directory " + quoted(name) + ": its name is not valid in the locale of this process. " + TableException.USE_UTF_8 + ", and restore again.",
                     e);
         }
     }

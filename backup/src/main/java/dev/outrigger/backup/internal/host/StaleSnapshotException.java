@@ -7,8 +7,8 @@ public final class StaleSnapshotException extends TableException {
 
     /** @param path of the file within its table */
     public StaleSnapshotException(String path) {
-        super("file: " + quoted(path)
-                + " was changed after the snapshot had linked it (expected: one that stays as it is,"
-                + " or that changedInPlace or appendOnly describes correctly)");
+        super("The file " + quoted(path) + " was changed while the backup read it. Stop any other process that writes to it."
+                + " If the engine overwrites it, the application's developer must name it with"
+                + " changedInPlace(), and not with appendOnly().");
     }
 }

@@ -1,11 +1,23 @@
 package dev.outrigger.backup.internal.host;
 
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 
 /** Thrown if one table cannot be backed up or restored. Clients read the message: it has cause and remedy, and no path of this machine. */
 public class TableException extends IOException {
+
+    /** What the developer can do about a file that stands in the way of a backup. */
+    public static final String EXCLUDE =
+            "If backups do not need the file, the application's developer can leave it out with excluded().";
+
+    /** What helps if Java cannot convert the name of a file. */
+    public static final String USE_UTF_8 = "Start the process with LC_ALL=C.UTF-8";
+
+    /** What helps if only the exception tells what is wrong. Its text is not for clients. */
+    public static final String SEE_LOG =
+            "The node's log has the error. If it comes from the application's code, pass it on to its developer.";
 
     private static final long serialVersionUID = 1L;
     private static final int MAX_QUOTED_CHARS = 120;
@@ -25,16 +37,27 @@ public class TableException extends IOException {
         return failure instanceof TableException ? String.valueOf(failure.getMessage()) : otherwise;
     }
 
-    /** Returns what the operating system says about a failed access, without the path. */
-    public static String reasonOf(IOException failure) {
-        if (failure instanceof AccessDeniedException) {
-            return "Permission denied";
-        }
-        String reason = failure instanceof FileSystemException e ? e.getReason() : failure.getMessage();
-        // The system's own words can have a slash: "Input/output error".
-        return reason == null || (reason.contains("/") && !(failure instanceof FileSystemException))
-                ? failure.getClass().getSimpleName()
-                : reason;
+    /**
+     * Returns the message of this type of exception. For any other, it names the cause in our words if that is an error of a disk or
+     * a connection, and leads to the log otherwise.
+     *
+     * @param what has failed, such as "Cannot back up table orders"
+     */
+    public static String explain(String what, Throwable failure) {
+        IoCause cause = IoCause.of(failure);
+        String file = failure instanceof FileSystemException ? "The node's log has the path" : "";
+        return describe(
+                failure,
+                cause == IoCause.UNKNOWN ? Sentences.join(what, SEE_LOG) : Sentences.join(cause.explain(what), file));
+    }
+
+    /**
+     * Creates the exception for an error of the disk.
+     *
+     * @param what has failed, with the file, such as "Cannot read the file 'a' of the table"
+     */
+    public static TableException ofDisk(String what, IOException failure) {
+        return new TableException(IoCause.of(failure).explain(what), failure);
     }
 
     /** Returns a name in quotes for a message: shortened, and without characters that could forge lines of a log. */
