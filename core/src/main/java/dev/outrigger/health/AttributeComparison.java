@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a {@link JmxCheck} demands of an attribute.
  *
- * @param expected the demand as the message of the check words it
+ * @param expected the demand as it follows "must" in the message of the check
  */
 record AttributeComparison(String attribute, String expected, Predicate<Object> test) {
 
@@ -28,7 +28,7 @@ record AttributeComparison(String attribute, String expected, Predicate<Object> 
             throw new IllegalArgumentException("values: none (expected: numbers, booleans or texts)");
         }
         List<String> texts = values.stream().map(AttributeComparison::text).toList();
-        return new AttributeComparison(attribute, (wanted ? "" : "not ") + String.join(" or ", texts), seen -> {
+        return new AttributeComparison(attribute, (wanted ? "be " : "not be ") + String.join(" or ", texts), seen -> {
             // A value that cannot be compared is probably mistyped, and must not let the check pass.
             Stream<Optional<Boolean>> equalities = texts.stream().map(text -> isEqual(seen, text));
             return wanted
@@ -43,7 +43,7 @@ record AttributeComparison(String attribute, String expected, Predicate<Object> 
                 .orElseThrow(() -> new IllegalArgumentException("limit: " + limit + " (expected: a finite number)"));
         return new AttributeComparison(
                 attribute,
-                operator + " " + limit,
+                "be " + operator + " " + limit,
                 seen -> number(seen)
                         .filter(value -> test.test(value.compareTo(exact)))
                         .isPresent());

@@ -3,6 +3,7 @@ package dev.outrigger.health;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.text.ObjectNames;
+import dev.outrigger.text.Sentences;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,6 +46,8 @@ public final class JmxCheck implements HealthCheck {
 
     private static final String WHEN_REFUSED =
             "Let callers without a user read the MBeans of this check, since a check does not log in.";
+    private static final String WHEN_WRONG =
+            "Look up this attribute in the host's manual, and search the host's log for the cause.";
 
     private final Supplier<MBeanServer> mbeanServer;
     private final List<ObjectName> patterns;
@@ -120,7 +123,7 @@ public final class JmxCheck implements HealthCheck {
     private JmxCheck with(AttributeComparison added) {
         if (comparison.isPresent()) {
             throw new IllegalStateException(
-                    "comparison: a second one, of " + added.attribute() + " (expected: a check for each)");
+                    "This check already has a comparison. Create another check for " + added.attribute() + ".");
         }
         return new JmxCheck(mbeanServer, patterns, Optional.of(added));
     }
@@ -132,11 +135,13 @@ public final class JmxCheck implements HealthCheck {
         try {
             patterns.forEach(pattern -> beans.addAll(server.queryNames(pattern, null)));
         } catch (SecurityException e) {
-            return HealthResult.unhealthy("the MBean server refuses to look for " + patternsAsText() + ": " + e)
+            return HealthResult.unhealthy("The MBean server refuses to look for " + patternsAsText() + ".")
                     .withAction(WHEN_REFUSED);
         }
         if (beans.isEmpty()) {
-            return HealthResult.unhealthy("no MBean matches " + patternsAsText());
+            return HealthResult.unhealthy("No MBean matches " + patternsAsText() + ".")
+                    .withAction("Wait if the host is still starting. Otherwise, compare the object name in the check with"
+                            + " the host's MBeans, and look in the host's log for a component that has stopped.");
         }
         return comparison.isPresent() ? compare(server, beans, comparison.get()) : HealthResult.healthy();
     }
@@ -150,27 +155,29 @@ public final class JmxCheck implements HealthCheck {
             try {
                 Object value = server.getAttribute(bean, attribute);
                 if (!wanted.accepts(value)) {
-                    faults.add(attribute + " of " + bean + " is " + AttributeComparison.shown(value) + " (expected: "
-                            + wanted.expected() + ")");
+                    faults.add(attribute + " of " + bean + " is " + AttributeComparison.shown(value) + ", but must "
+                            + wanted.expected());
                 }
             } catch (AttributeNotFoundException | InstanceNotFoundException e) {
                 skipped++;
             } catch (SecurityException e) { // Not of a getter, whose exceptions the server wraps.
                 refused++;
-                faults.add("the MBean server refuses to read " + attribute + " of " + bean + ": " + e);
+                faults.add("The MBean server refuses to read " + attribute + " of " + bean);
             } catch (JMException | RuntimeException e) {
                 faults.add(attribute + " of " + bean + " cannot be read: " + (e.getCause() == null ? e : e.getCause()));
             }
         }
         if (skipped == beans.size()) {
-            return HealthResult.unhealthy("no MBean that matches " + patternsAsText() + " has the attribute "
-                    + attribute + listAttributes(server, beans.iterator().next(), attribute));
+            return HealthResult.unhealthy(Sentences.join(
+                            "No MBean that matches " + patternsAsText() + " has the attribute " + attribute,
+                            listAttributes(server, beans.iterator().next(), attribute)))
+                    .withAction("Correct the name of the attribute in the check.");
         } else if (faults.isEmpty()) {
             return HealthResult.healthy();
         }
         HealthResult result = HealthResult.unhealthy(
-                faults.get(0) + (faults.size() == 1 ? "" : "; " + faults.size() + " MBeans fail in all"));
-        return refused == faults.size() ? result.withAction(WHEN_REFUSED) : result;
+                Sentences.join(faults.get(0), faults.size() == 1 ? "" : faults.size() + " MBeans fail in all"));
+        return result.withAction(refused == faults.size() ? WHEN_REFUSED : WHEN_WRONG);
     }
 
     /** Helps a user without a JMX console. The names that resemble the missing one come first. */
@@ -186,7 +193,7 @@ public final class JmxCheck implements HealthCheck {
             int listed = Math.min(names.size(), MAX_LISTED_ATTRIBUTES);
             return names.isEmpty()
                     ? ""
-                    : "; the first MBean has " + String.join(", ", names.subList(0, listed))
+                    : "The first MBean has " + String.join(", ", names.subList(0, listed))
                             + (listed < names.size() ? " and " + (names.size() - listed) + " more" : "");
         } catch (JMException | RuntimeException e) {
             return ""; // The MBean is gone, or cannot describe itself.

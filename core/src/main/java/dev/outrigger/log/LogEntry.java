@@ -18,6 +18,7 @@ public final class LogEntry {
     private final List<String> keys = new ArrayList<>();
     private final List<@Nullable Object> values = new ArrayList<>();
     private @Nullable Throwable cause;
+    private @Nullable String briefMessage;
 
     private LogEntry(Log log, Level level) {
         this.log = log;
@@ -55,6 +56,20 @@ public final class LogEntry {
     public LogEntry cause(@Nullable Throwable newCause) {
         cause = newCause;
         return this;
+    }
+
+    /**
+     * Sets the message for logs that always write the pairs into the line, such as slf4j-simple and all of slf4j 1.7. For an event whose
+     * message repeats its pairs, as it must for logs that may hide them.
+     */
+    public LogEntry besidePairs(String message) {
+        briefMessage = LogText.onOneLine(message);
+        return this;
+    }
+
+    /** Returns the message for a log that writes the pairs into the line. */
+    String briefOr(String message) {
+        return briefMessage == null ? message : briefMessage;
     }
 
     @Nullable

@@ -37,7 +37,9 @@ final class LogThread extends Thread {
         };
     }
 
-    void write(String name, Level level, String message, LogEntry entry) {
+    void write(String name, Level level, String fullMessage, LogEntry entry) {
+        boolean showsPairs = !HAS_KEY_VALUE_PAIRS || KeyValueLogger.writesPairsIntoLine(logger(name), level);
+        String message = showsPairs ? entry.briefOr(fullMessage) : fullMessage;
         entry.values().replaceAll(LogText::valueOnOneLine);
         Throwable cause = entry.cause();
         Optional<String> line = cause == null ? Optional.empty() : FailureLine.of(message, cause);

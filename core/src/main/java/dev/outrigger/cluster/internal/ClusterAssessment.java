@@ -76,14 +76,17 @@ final class ClusterAssessment {
             lost = lost.plus(known.open());
             names.putAll(known.names());
         });
-        String message = current.map(MemberSummary::message).or(peer::refusal).orElse("");
+        String message = current.map(MemberSummary::message)
+                .or(() -> peer.refusal().map(PeerFault::cause))
+                .orElse("");
         problems.add(new MemberHealth(
                 address,
                 status,
                 peer.answers(),
                 current.map(MemberSummary::health).orElse(OverallStatus.UNKNOWN),
                 peer.answers() ? message : "does not answer",
-                shards.map(ShardSummary::open)));
+                shards.map(ShardSummary::open),
+                peer.refusal()));
     }
 
     /** Adds a member that is there, and has told its health. */

@@ -1,5 +1,6 @@
 package dev.outrigger.cluster.internal;
 
+import dev.outrigger.text.Sentences;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The health of the whole cluster, as one member sees it. Immutable.
@@ -98,12 +100,28 @@ public record ClusterHealth(
 
     /** Describes for operators what is wrong, except on this node; empty if nothing is. */
     public String message() {
+        return message(MemberHealth::describe);
+    }
+
+    /** Returns the message with causes and remedies, for a reader who has no list of the problems; empty if nothing is wrong. */
+    String explanation() {
+        String message = message(MemberHealth::explain);
+        String remedy = problems.stream()
+                .filter(member -> !member.address().equals(self) && !member.status().isGone())
+                .flatMap(member -> member.fault().stream())
+                .map(PeerFault::action)
+                .findFirst()
+                .orElse("GET /?verbose says what to do.");
+        return message.isEmpty() ? "" : Sentences.join(message, remedy);
+    }
+
+    private String message(Function<MemberHealth, String> form) {
         List<MemberHealth> others = problems.stream()
                 .filter(member -> !member.address().equals(self))
                 .toList();
         List<MemberHealth> away = others.stream().filter(MemberHealth::isAway).toList();
         List<String> parts = new ArrayList<>();
-        away.stream().limit(MAX_DESCRIBED).forEach(member -> parts.add(member.describe()));
+        away.stream().limit(MAX_DESCRIBED).forEach(member -> parts.add(form.apply(member)));
         if (!missing.isEmpty()) {
             parts.add(
                     count(missing) + (missing.count() == 1 ? " is" : " are") + " available on no member that answers");
@@ -118,7 +136,7 @@ public record ClusterHealth(
         others.stream()
                 .skip(away.size())
                 .limit(MAX_DESCRIBED - described)
-                .forEach(member -> parts.add(member.describe()));
+                .forEach(member -> parts.add(form.apply(member)));
         if (others.size() > MAX_DESCRIBED) {
             parts.add("and " + (others.size() - MAX_DESCRIBED) + " more members are not well");
         }

@@ -35,7 +35,7 @@ public final class ClusterHealthLog implements HealthCheck {
 
     @Override
     public HealthResult check() {
-        health.get().map(ClusterHealth::message).ifPresent(this::compare);
+        health.get().map(ClusterHealth::explanation).ifPresent(this::compare);
         return HealthResult.healthy();
     }
 
@@ -53,6 +53,7 @@ public final class ClusterHealthLog implements HealthCheck {
         entry.with("member", member)
                 .with("subject", "cluster")
                 .with("reason", problem)
+                .besidePairs(problem.isEmpty() ? "The other members are healthy." : "The cluster has a problem.")
                 .log(member + ": "
                         + (problem.isEmpty() ? "the other members are healthy" : "in the cluster: " + problem));
     }

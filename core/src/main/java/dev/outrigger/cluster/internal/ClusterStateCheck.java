@@ -68,7 +68,8 @@ public final class ClusterStateCheck implements HealthCheck {
     @Override
     public HealthResult check() throws Exception {
         if (calls.hasOverdueCall()) {
-            return unhealthy("the cluster provider does not answer");
+            return HealthResult.unhealthy("The host does not answer when asked for the state of the cluster.")
+                    .withAction("Take a thread dump with jstack to see what it waits for. If this lasts, restart the node.");
         }
         ClusterState state;
         try {
@@ -81,13 +82,18 @@ public final class ClusterStateCheck implements HealthCheck {
         update(state);
         MemberStatus status = state.selfStatus();
         HealthResult result =
-                status == MemberStatus.UP ? HealthResult.healthy() : unhealthy("this member is " + status.label());
+                status == MemberStatus.UP ? HealthResult.healthy() : notUp(status);
         return result.withDetail("address", state.self().address().value())
                 .withDetail("members", state.members().size());
     }
 
-    private static HealthResult unhealthy(String message) {
-        return HealthResult.unhealthy(message).withAction(BuiltInReason.CLUSTER_UP.action());
+    private static HealthResult notUp(MemberStatus status) {
+        // Neither waiting nor a restart helps a node that is cut off.
+        String action = status == MemberStatus.UNREACHABLE
+                ? "Start any members that are down. " + BuiltInReason.UNREACHABLE.action()
+                : BuiltInReason.CLUSTER_UP.action();
+        return HealthResult.unhealthy("The cluster reports this member as " + status.label() + ".")
+                .withAction(action);
     }
 
     /** Returns the last state of the cluster; empty before the first. One volatile read. */

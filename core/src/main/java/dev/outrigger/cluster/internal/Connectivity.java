@@ -8,7 +8,9 @@ import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.internal.BackgroundCheck;
+import dev.outrigger.health.internal.CheckOutcome;
 import dev.outrigger.health.internal.CheckReport;
+import dev.outrigger.health.internal.FailureCode;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
 import java.net.URI;
@@ -101,7 +103,7 @@ public final class Connectivity {
         for (Peer peer : currentPeers()) {
             Optional<String> url = Optional.of(peer.opsUrl().toString());
             reports.add(new ConnectivityReport(
-                    peer.address(), "peer", url, false, peer.check().report()));
+                    peer.address(), ConnectivityReport.PEER, url, false, peer.check().report()));
         }
         return reports;
     }
@@ -111,13 +113,22 @@ public final class Connectivity {
         Map<String, PeerHealth> healths = new HashMap<>();
         for (Peer peer : currentPeers()) {
             CheckReport report = peer.check().report();
-            PeerHealth health =
-                    peer.summary().latest().withAnswers(!report.status().isFailing());
+            PeerHealth health = peer.summary().latest();
             // A pause of this node makes no check fail, but what the peer said before is old.
             boolean old = report.age().compareTo(PEER_OPTIONS.staleAfter()) > 0;
-            healths.put(peer.address(), old ? health.refusing("not asked since a pause of this node") : health);
+            if (report.status().isFailing()) {
+                health = health.silent(
+                        hasTimedOut(report) ? PeerFault.TIMEOUT : peer.summary().lastFailure());
+            } else if (old) {
+                health = health.refusing(PeerFault.OLD_ANSWER);
+            }
+            healths.put(peer.address(), health);
         }
         return healths;
+    }
+
+    static boolean hasTimedOut(CheckReport report) {
+        return report.last().flatMap(CheckOutcome::code).equals(Optional.of(FailureCode.TIMEOUT));
     }
 
     private Optional<CheckReport> reportOf(ConnectivityProbe probe) {

@@ -15,6 +15,8 @@ import java.util.Optional;
  */
 public record ConnectivityReport(String name, String kind, Optional<String> url, boolean required, CheckReport check) {
 
+    static final String PEER = "peer";
+
     /** Returns whether this node can reach it. */
     public ConnectivityStatus status() {
         if (check.status() == CheckStatus.UNKNOWN) {
@@ -30,6 +32,9 @@ public record ConnectivityReport(String name, String kind, Optional<String> url,
 
     /** Returns the message of the last call, which is shown to authorised readers only. */
     public Optional<String> message() {
+        if (kind.equals(PEER) && Connectivity.hasTimedOut(check)) {
+            return Optional.of(PeerFault.TIMEOUT.explainSilence());
+        }
         return check.last().flatMap(last -> last.result().message());
     }
 }

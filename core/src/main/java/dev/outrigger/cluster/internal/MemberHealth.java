@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param message the reason, for operators
  * @param shards the shards that its problem affects: all shards of a member that is away, otherwise those that are impaired;
  *     empty if they are not known
+ * @param fault why it does not answer or does not tell its health, if that is known
  */
 public record MemberHealth(
         String address,
@@ -19,7 +20,19 @@ public record MemberHealth(
         boolean answers,
         OverallStatus health,
         String message,
-        Optional<ShardIds> shards) {
+        Optional<ShardIds> shards,
+        Optional<PeerFault> fault) {
+
+    /** Creates the health of a member without a known fault. */
+    public MemberHealth(
+            String address,
+            MemberStatus status,
+            boolean answers,
+            OverallStatus health,
+            String message,
+            Optional<ShardIds> shards) {
+        this(address, status, answers, health, message, shards, Optional.empty());
+    }
 
     /** Returns the health of a member that is there, and has told it. */
     static MemberHealth of(String address, MemberStatus status, MemberSummary summary) {
@@ -40,6 +53,16 @@ public record MemberHealth(
     /** Tells whether the member does not serve its shards, as far as this node knows. */
     public boolean isAway() {
         return !answers || isAway(status);
+    }
+
+    /** Returns what follows the name of a member that does not answer. */
+    public String silence() {
+        return fault.map(PeerFault::asSilence).orElse("does not answer");
+    }
+
+    /** Describes the problem of the member as {@link #describe} does, and says why it does not answer. */
+    public String explain() {
+        return !answers && !status.isGone() ? address + " " + silence() : describe();
     }
 
     /** Describes the problem of the member. */

@@ -25,13 +25,14 @@ final class PeerCheck implements HealthCheck {
 
     private static final Log LOG = Log.of("outrigger.cluster");
     private static final Pattern TOKEN = Pattern.compile("[!-~]+");
-    private static final String NO_TOKEN = "this node has no token for it";
     private static final int PINGS_AFTER_REFUSAL = 14;
 
     private final PeerConnection connection;
     private final Optional<Supplier<SecretValue>> token;
 
-    private volatile PeerHealth latest = new PeerHealth(true, Optional.empty(), Optional.of("not asked yet"));
+    private volatile PeerHealth latest = new PeerHealth(true, Optional.empty(), Optional.of(PeerFault.NOT_ASKED));
+
+    private volatile PeerFault lastFailure = PeerFault.TIMEOUT;
 
     /** Used by the check's thread only. */
     private Optional<String> etag = Optional.empty();
@@ -48,9 +49,20 @@ final class PeerCheck implements HealthCheck {
         return latest;
     }
 
+    /** Returns why the last call that failed did so. */
+    PeerFault lastFailure() {
+        return lastFailure;
+    }
+
     @Override
-    public HealthResult check() throws IOException {
-        return pings > 0 ? ping() : askSummary();
+    public HealthResult check() {
+        try {
+            return pings > 0 ? ping() : askSummary();
+        } catch (IOException e) {
+            LOG.debug("A member does not answer.", e);
+            // The monitor interrupts a call at its timeout.
+            return failed(Thread.currentThread().isInterrupted() ? PeerFault.TIMEOUT : PeerFault.of(e));
+        }
     }
 
     private HealthResult ping() throws IOException {
@@ -65,22 +77,22 @@ final class PeerCheck implements HealthCheck {
         Map<String, String> headers = new TreeMap<>();
         etag.ifPresent(known -> headers.put("If-None-Match", known));
         if (token.isPresent() && !addToken(headers, token.get())) {
-            refused(NO_TOKEN);
+            refused(PeerFault.NO_TOKEN);
             return ping();
         }
         PeerConnection.Answer answer = connection.get(MemberSummary.PATH, headers, MemberSummary.MAX_BYTES);
         switch (answer.status()) {
             case 200 -> readSummary(answer);
             case 304 -> latest = new PeerHealth(true, latest.summary(), Optional.empty());
-            case 401, 403, 404 -> refused("answers " + answer.status());
-            default -> latest = latest.refusing("answers " + answer.status());
+            case 401, 403, 404 -> refused(PeerFault.ofStatus(answer.status()));
+            default -> latest = latest.refusing(PeerFault.ofStatus(answer.status()));
         }
         return verdict(answer.status());
     }
 
     /** Adds the token if the host has one that is valid in a header. The log never contains the host's message. */
     private boolean addToken(Map<String, String> headers, Supplier<SecretValue> source) {
-        String reason = "malformed";
+        String reason = "it is malformed";
         try {
             String value = source.get().reveal();
             if (TOKEN.matcher(value).matches()) {
@@ -88,10 +100,10 @@ final class PeerCheck implements HealthCheck {
                 return true;
             }
         } catch (RuntimeException e) {
-            reason = e.getClass().getName();
+            reason = "its supplier threw " + e.getClass().getName();
         }
-        if (!latest.refusal().equals(Optional.of(NO_TOKEN))) {
-            LOG.warn("There is no token for the other members: {}", reason);
+        if (!latest.refusal().equals(Optional.of(PeerFault.NO_TOKEN))) {
+            LOG.warn("There is no token for the other members: {}. {}", reason, PeerFault.NO_TOKEN.action());
         }
         return false;
     }
@@ -102,20 +114,25 @@ final class PeerCheck implements HealthCheck {
             etag = answer.etag();
             latest = new PeerHealth(true, summary, Optional.empty());
         } else {
-            refused("its summary cannot be read");
+            refused(PeerFault.UNREADABLE);
         }
     }
 
-    private void refused(String reason) {
+    private void refused(PeerFault reason) {
         etag = Optional.empty();
         pings = PINGS_AFTER_REFUSAL;
         latest = latest.refusing(reason);
     }
 
-    private static HealthResult verdict(int status) {
+    private HealthResult verdict(int status) {
         return switch (status) {
             case 200, 304, 401, 403, 404 -> HealthResult.healthy();
-            default -> HealthResult.unhealthy("answered " + status);
+            default -> failed(PeerFault.ofStatus(status));
         };
+    }
+
+    private HealthResult failed(PeerFault fault) {
+        lastFailure = fault;
+        return HealthResult.unhealthy(fault.explainSilence());
     }
 }

@@ -7,6 +7,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -118,7 +119,7 @@ final class PeerConnection {
         HeadReader head = new HeadReader(new BufferedInputStream(socket.getInputStream()));
         Matcher statusLine = STATUS_LINE.matcher(head.line());
         if (!statusLine.matches()) {
-            throw new IOException("no HTTP answer");
+            throw new ProtocolException("no HTTP answer");
         }
         int status = Integer.parseInt(statusLine.group(1));
         Map<String, String> fields = status == 200 ? head.fields() : Map.of();
@@ -148,7 +149,7 @@ final class PeerConnection {
             StringBuilder line = new StringBuilder();
             for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
                 if (--remaining < 0) {
-                    throw new IOException("no HTTP answer");
+                    throw new ProtocolException("no HTTP answer");
                 }
                 line.append((char) next);
             }
@@ -173,7 +174,7 @@ final class PeerConnection {
         byte[] body(int length) throws IOException {
             byte[] body = in.readNBytes(length);
             if (body.length < length) {
-                throw new IOException("the answer ends too early");
+                throw new ProtocolException("the answer ends too early");
             }
             return body;
         }

@@ -7,16 +7,16 @@ import java.util.Optional;
  *
  * @param answers whether its sidecar answers, or has not been asked yet
  * @param summary the last summary, which may be older than the last answer
- * @param refusal why the last answer was no summary; empty if it was one
+ * @param refusal why there was no answer, or the last one was no summary; empty if it was one
  */
-record PeerHealth(boolean answers, Optional<MemberSummary> summary, Optional<String> refusal) {
+record PeerHealth(boolean answers, Optional<MemberSummary> summary, Optional<PeerFault> refusal) {
 
-    PeerHealth refusing(String reason) {
+    PeerHealth refusing(PeerFault reason) {
         return new PeerHealth(answers, summary, Optional.of(reason));
     }
 
-    PeerHealth withAnswers(boolean nowAnswers) {
-        return new PeerHealth(nowAnswers, summary, refusal);
+    PeerHealth silent(PeerFault reason) {
+        return new PeerHealth(false, summary, Optional.of(reason));
     }
 
     /** Returns the summary if the peer answers with it now. */

@@ -35,19 +35,19 @@ public enum BuiltInReason {
             "gate:restoring",
             "A restore is bringing back missing tables, or the node cannot tell yet whether a restore is running.",
             "the restore job in `/api/v1/jobs`.",
-            "Wait. If the restore fails, fix the error that its job reports, and start the restore again."),
+            "Wait until the restore has ended. If it fails, its job says why and what to do. After that, start the restore again."),
 
     CLOSED_TABLES(
             "gate:backup-tables",
             "A table did not reopen after a backup or restore, and the node has no other open table.",
             "the host's exception in the `outrigger.backup` log.",
-            "Fix the error shown in the outrigger.backup log, or restore the table. The node keeps trying to open it."),
+            "Search the outrigger.backup log for the table's name to see why it does not open. The node keeps trying to open it. Restore the table only if its files are damaged."),
 
     RESTORE_WAIT(
             "gate:backup-wait-for-restore",
             "The node has a new state directory. It has found older backups of its own, or has not searched all its locations yet.",
             "the message in `/ready`, which names the backup or the location.",
-            "Restore the backup, or dismiss the replacement notice if no data is missing. If a location cannot be searched, repair it."),
+            "Restore the backup. Dismiss the replacement notice only if no data is missing, because the retention rule may then delete that backup. If a location cannot be searched, check its settings and its store."),
 
     MAINTENANCE(
             "gate:maintenance",
@@ -59,7 +59,7 @@ public enum BuiltInReason {
             "check:NAME",
             "A critical check is failing. Depending on its options, it may have to pass several times in a row to recover.",
             "`message`, `action` and `details` in `/health/checks/NAME`.",
-            "Follow the check's action. If it has none, fix the problem that its message describes."),
+            "Do what the check's action or the end of its message says. If neither has advice, look up the check's name in the manual of the host."),
 
     UNKNOWN(
             "unknown",
@@ -71,7 +71,7 @@ public enum BuiltInReason {
             "error",
             "A check threw an exception or returned null.",
             "`message` and `details.stack` in `/health/checks/NAME`.",
-            "Fix the error in the check's message. The stack trace is in details.stack at /health."),
+            "The check could not finish. If its error is about a server or a file, make sure that the node can reach it. Otherwise, report the error to the developers of the host, with the stack trace from details.stack at /health."),
 
     TIMEOUT(
             "timeout",
@@ -100,8 +100,8 @@ public enum BuiltInReason {
     TLS_CERTIFICATE(
             "check:tls-certificate",
             "A certificate in the sidecar's chain has expired or is not valid yet, or new certificate files cannot be loaded. The node keeps working.",
-            "the machine's clock and the `outrigger.files` log. Meanwhile, connect with `curl --insecure`.",
-            "Replace the certificate and key files. The sidecar loads them within 5 seconds, without a restart."),
+            "the machine's clock and the `outrigger.files` log. `curl --insecure` still connects, but does not verify the server, so use it only on the node itself.",
+            "Replace the certificate and key files. The sidecar loads them within 5 seconds, without a restart. If the certificate should be valid today, correct the machine's clock instead."),
 
     SHARDS(
             "shards",
@@ -125,7 +125,7 @@ public enum BuiltInReason {
             "the shard provider fails",
             "The host's code that reports shard states hangs or throws an exception. After 15 seconds, all shards on the node count as unavailable.",
             "the message, or the `outrigger-check-N` threads in a thread dump.",
-            "Fix the error shown in /api/v1/status. If the error is 'no answer', take a thread dump with jstack and restart the node."),
+            "The host cannot tell the state of its shards. If it gives no answer, take a thread dump with jstack and restart the node. Otherwise, search the log for shard errors, and report the error to the developers of the host."),
 
     MONITOR_STALLED(
             "monitor_stalled",
@@ -135,8 +135,8 @@ public enum BuiltInReason {
 
     NO_ANSWER(
             "no_answer",
-            "Another member's sidecar does not answer.",
-            "that member's process and log.",
+            "Another member's sidecar does not answer. The message says why, such as a refused connection, a timeout or a certificate, and the action fits that cause.",
+            "`/health/cluster`, which has the member's address, and at that member's process and log.",
             "Start the member. If it is already running, check its log and the network between the members."),
 
     UNREACHABLE(
@@ -155,7 +155,7 @@ public enum BuiltInReason {
             "missing_shards",
             "Some shards are not available on any member that answers.",
             "`missing_shards` in `/api/v1/status`.",
-            "Start the members that are down. If all members are running, restore the tables from the last backup."),
+            "Start the members that are down. If all are running, search their logs for shard errors. If tables are gone, restore them from the last backup, which lacks all later writes."),
 
     QUORUM_LOSS(
             "quorum_loss",
@@ -191,7 +191,7 @@ public enum BuiltInReason {
             "leave_failed",
             "The node failed to leave its cluster. It is not ready, but may still be a member.",
             "the `outrigger.cluster` log, and at `/cluster/members` on another member.",
-            "Fix the error shown in the log, and send POST /cluster/leave again. To keep the node in the cluster, restart it.");
+            "Check that the other members are running, and read the host's error in the outrigger.cluster log. Then send POST /cluster/leave again. To keep the node in the cluster, restart it.");
 
     private final String label;
     private final String meaning;

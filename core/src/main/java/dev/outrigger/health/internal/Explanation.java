@@ -3,10 +3,10 @@ package dev.outrigger.health.internal;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.shard.ShardCounts;
+import dev.outrigger.text.Sentences;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +46,7 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
             case "starting" -> new Explanation("the node has not started yet", BuiltInReason.STARTING);
             case "draining" ->
                 new Explanation("the node is shutting down or leaving its cluster", BuiltInReason.DRAINING);
-            case "monitor_stalled" -> new Explanation("there is no new health report", BuiltInReason.MONITOR_STALLED);
+            case "monitor_stalled" -> new Explanation("the health checks have stopped running", BuiltInReason.MONITOR_STALLED);
             case SHARDS -> of(report.shards());
             default -> new Explanation("", Optional.empty(), Optional.empty());
         });
@@ -57,12 +57,17 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
         if (check.excusedBy()
                 .isPresent()) { // The usual advice for a liveness check is a restart, which would end the job.
             return new Explanation(
-                    describe(check) + "; " + excuse(check.excusedBy().get()), BuiltInReason.PAUSE);
+                    Sentences.join(describe(check), "The check " + excuse(check.excusedBy().get())),
+                    BuiltInReason.PAUSE);
         }
         Optional<HealthResult> result = check.last().map(CheckOutcome::result);
         return switch (check.status()) {
-            case STALE -> new Explanation("the last result is too old", BuiltInReason.STALE);
-            case HUNG -> new Explanation(describe(check), BuiltInReason.HUNG);
+            case STALE -> new Explanation("The check has not run for too long, so its last result does not count.", BuiltInReason.STALE);
+            case HUNG ->
+                new Explanation(
+                        describe(check),
+                        result.flatMap(HealthResult::action).or(() -> Optional.of(BuiltInReason.HUNG.action())),
+                        Optional.empty());
             case UNKNOWN, HEALTHY, DEGRADED, UNHEALTHY ->
                 new Explanation(
                         describe(check),
@@ -74,9 +79,9 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
         };
     }
 
-    /** Says why a failing liveness check does not count. */
+    /** Says why a failing liveness check does not count. The caller puts the subject before it. */
     static String excuse(Pauses.Job job) {
-        return "it does not fail liveness for now, since " + job.label() + " has paused the host";
+        return "does not fail liveness for now, since " + job.label() + " has paused the host";
     }
 
     /** Describes the last result of a check, and what is missing if it has not decided the status yet. */
@@ -93,8 +98,10 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
             return message;
         }
         return last.isPassing()
-                ? "it passes, but not " + check.options().rise() + " times in a row yet"
-                : message + ", but not " + check.options().fall() + " times in a row yet";
+                ? "The check passes now, but counts only after " + check.options().rise() + " passes in a row."
+                : Sentences.join(
+                        "The check fails now, but counts only after " + check.options().fall() + " failures in a row",
+                        message);
     }
 
     private static Optional<String> action(CheckStatus status) {
@@ -144,12 +151,19 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
 
     /** Returns the message, the action and the link as one text: {@code read-only. Repair the disk. See https://…}. */
     public String text() {
-        String text = action.map(value -> append(message, value)).orElse(message);
-        return link.map(value -> append(text, "See " + value)).orElse(text);
+        String text = action.map(value -> append(message, ". ", value)).orElse(message);
+        return link.map(value -> append(text, ". ", "See " + value)).orElse(text);
     }
 
-    private static String append(String text, String next) {
-        return text + (text.endsWith(".") ? " " : ". ") + next;
+    /** A sentence needs no separator after its end. */
+    private static String append(String text, String separator, String next) {
+        boolean hasEnd = text.endsWith(".") || text.endsWith("!") || text.endsWith("?");
+        return text + (hasEnd ? " " : separator) + next;
+    }
+
+    private String firstSentence() {
+        int end = message.indexOf(". ");
+        return end < 0 ? message : message.substring(0, end + 1);
     }
 
     private static String describe(GateReport gate) {
@@ -193,33 +207,36 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
     /**
      * Describes why a node is not ready: {@code check:disk: read-only; gate:recovery: reading the log}.
      *
-     * @param form how much to say of each reason: {@link #message} or {@link #text}
+     * @param forLog whether the text is for the log, where each check has a line of its own
      */
-    static String notReady(HealthReport report, Function<Explanation, String> form) {
-        return join(report, report.reasons().stream(), form);
+    static String notReady(HealthReport report, boolean forLog) {
+        return join(report, report.reasons().stream(), forLog);
     }
 
     /** Describes why a node is not healthy, in the format of {@link #notReady}. */
-    static String notHealthy(HealthReport report, Function<Explanation, String> form) {
+    static String notHealthy(HealthReport report, boolean forLog) {
         List<CheckReport> fatal =
                 report.checks().stream().filter(CheckReport::failsLiveness).toList();
         if (!fatal.isEmpty()) {
-            return join(report, fatal.stream().map(check -> CHECK + check.name()), form);
+            return join(report, fatal.stream().map(check -> CHECK + check.name()), forLog);
         }
         Stream<String> checks =
                 report.checks().stream().filter(CheckReport::degrades).map(check -> CHECK + check.name());
         return join(
-                report, Stream.concat(checks, report.shards().degrades() ? Stream.of(SHARDS) : Stream.empty()), form);
+                report, Stream.concat(checks, report.shards().degrades() ? Stream.of(SHARDS) : Stream.empty()), forLog);
     }
 
-    /** Joins the explanations. Omits the action of a check, which is already in the log, and all actions during a drain. */
-    private static String join(HealthReport report, Stream<String> reasons, Function<Explanation, String> form) {
+    /** Joins the explanations. The log gets only the first sentence of a check, whose own line has the rest, and no actions during a drain. */
+    private static String join(HealthReport report, Stream<String> reasons, boolean forLog) {
         return reasons.map(reason -> {
                     Explanation explanation = of(report, reason);
-                    boolean brief = reason.startsWith(CHECK) || report.lifecycle() == Lifecycle.DRAINING;
-                    return reason + ": " + (brief ? explanation.message() : form.apply(explanation));
+                    if (forLog && reason.startsWith(CHECK)) {
+                        return reason + ": " + explanation.firstSentence();
+                    }
+                    boolean withAction = forLog && report.lifecycle() != Lifecycle.DRAINING;
+                    return reason + ": " + (withAction ? explanation.text() : explanation.message());
                 })
-                .reduce((all, next) -> all + "; " + next)
+                .reduce((all, next) -> append(all, "; ", next))
                 .orElse("");
     }
 }

@@ -130,7 +130,8 @@ public final class HealthMonitor implements AutoCloseable {
     void startWithoutThread() {
         synchronized (lock) {
             if (startCalled || closed) {
-                throw new IllegalStateException("health monitor: started or closed before (expected: new)");
+                throw new IllegalStateException(
+                        "The health monitor was already started or closed. Build a new one.");
             }
             startedAt = clock.elapsedNanos();
             startCalled = true;

@@ -230,7 +230,7 @@ public record HealthReport(
         }
         for (CheckReport check : checks) {
             if (check.excusedBy().isPresent()) {
-                warnings.add("check:" + check.name() + ": "
+                warnings.add("check:" + check.name() + ": it "
                         + Explanation.excuse(check.excusedBy().get()));
             }
         }

@@ -97,7 +97,7 @@ public final class MonitoredGate implements ReadinessGate {
     synchronized void attach(Runnable listener) {
         if (onChange != null) {
             throw new IllegalArgumentException(
-                    "gate: '" + name() + "' belongs to another monitor (expected: a gate without a monitor)");
+                    "The gate '" + name() + "' already belongs to another sidecar. Create one gate for each sidecar.");
         }
         onChange = listener;
     }

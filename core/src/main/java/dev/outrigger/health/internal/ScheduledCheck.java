@@ -189,8 +189,8 @@ final class ScheduledCheck {
         // The call may also have ended after its timeout while the monitor thread was asleep.
         late = endedAt - ended.startActiveNanos() > options.timeout().toNanos();
         stack = late ? List.of() : result.stack();
-        recordOutcome(
-                late ? timedOut("no result", duration) : outcome(result, duration), result.elapsedNanos(), endedAt);
+        CheckOutcome outcome = late ? timedOut("The check gave no result", duration) : outcome(result, duration);
+        recordOutcome(ended.isStarted() ? outcome : withoutThread(outcome), result.elapsedNanos(), endedAt);
         return true;
     }
 
@@ -213,14 +213,27 @@ final class ScheduledCheck {
         stack = call.stack();
         // Each further interval counts as one more failure. Otherwise a hanging check would never reach a fall of 3.
         failAt = now + options.interval().toNanos();
-        String problem = call.isStarted() ? "no result" : "no free thread in the executor of checks";
-        recordOutcome(timedOut(problem, Duration.ofNanos(elapsed - call.startElapsedNanos())), elapsed, now);
+        Duration duration = Duration.ofNanos(elapsed - call.startElapsedNanos());
+        recordOutcome(
+                call.isStarted()
+                        ? timedOut("The check gave no result", duration)
+                        : withoutThread(timedOut("The check got no free thread", duration)),
+                elapsed,
+                now);
         return true;
     }
 
     private CheckOutcome timedOut(String problem, Duration duration) {
-        String message = problem + " within " + Preconditions.formatDuration(options.timeout());
+        String message = problem + " within " + Preconditions.formatDuration(options.timeout()) + ".";
         return failed(FailureCode.TIMEOUT, message, clock.instant(), duration);
+    }
+
+    /** The usual actions are about the code of the check, which has not run. */
+    private static CheckOutcome withoutThread(CheckOutcome outcome) {
+        HealthResult result = outcome.result()
+                .withAction("Take a thread dump with jstack to see what occupies the threads. Check the process's limits"
+                        + " for threads and memory, and the size of the executor if the host supplies one for checks.");
+        return new CheckOutcome(result, outcome.code(), outcome.time(), outcome.duration());
     }
 
     private static CheckOutcome failed(FailureCode code, String message, Instant time, Duration duration) {

@@ -72,10 +72,11 @@ final class ShardCounter implements ShardVisitor {
 
     private @Nullable String validate(int id, @Nullable ShardStatus status, @Nullable Leadership leadership) {
         if (id <= lastId) {
-            return "shard id: " + id + " (expected: > " + lastId + ")";
+            return "It reports shard " + id + (lastId < 0 ? "" : " after shard " + lastId)
+                    + ", but ids must ascend from 0 or higher.";
         }
         if (status == null || leadership == null) {
-            return "shard " + id + ": null (expected: a status and a leadership)";
+            return "It reports shard " + id + " with null as its status or leadership.";
         }
         return null;
     }
@@ -97,7 +98,8 @@ final class ShardCounter implements ShardVisitor {
             throw new IllegalStateException(error);
         }
         if (total < active) {
-            throw new IllegalStateException("total shards: " + total + " (expected: >= the " + active + " open here)");
+            throw new IllegalStateException(
+                    "It reports " + total + " shards in total, but " + active + " that are open on this node.");
         }
         return new ShardCounts(total, active, healthy, degraded, unavailable, leaderless);
     }

@@ -74,7 +74,7 @@ final class TimedCall<T> implements Runnable {
         try {
             executor.execute(this);
         } catch (RuntimeException | Error refused) {
-            result = newResult(Optional.empty(), "no thread for it: " + describe(refused), List.of());
+            result = newResult(Optional.empty(), "No thread could be started for the call (" + describe(refused) + ").", List.of());
             onEnd.run();
         }
         submitted = true;
@@ -134,7 +134,7 @@ final class TimedCall<T> implements Runnable {
     private Result<T> invoke() {
         try {
             Optional<T> value = Optional.ofNullable(call.call());
-            return newResult(value, "it returned null", List.of());
+            return newResult(value, "The check returned null instead of a result.", List.of());
         } catch (Throwable thrown) {
             return failed(thrown);
         }

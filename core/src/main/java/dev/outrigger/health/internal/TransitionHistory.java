@@ -61,8 +61,8 @@ final class TransitionHistory {
                     "health",
                     before.status().label(),
                     health.label(),
-                    Explanation.notHealthy(after, Explanation::message),
-                    Explanation.notHealthy(after, Explanation::text)));
+                    Explanation.notHealthy(after, false),
+                    Explanation.notHealthy(after, true)));
         }
         if (before.isReady() && !after.isReady()) {
             // A drain is on purpose.
@@ -73,8 +73,8 @@ final class TransitionHistory {
                     "ready",
                     "ready",
                     "not_ready",
-                    Explanation.notReady(after, Explanation::message),
-                    Explanation.notReady(after, Explanation::text)));
+                    Explanation.notReady(after, false),
+                    Explanation.notReady(after, true)));
         } else if (!before.isReady() && after.isReady()) {
             found.add(change(after, Level.INFO, "ready", "not_ready", "ready", "", ""));
         }

@@ -41,6 +41,7 @@ final class TransitionLog {
                 .with("from", change.from())
                 .with("to", change.to())
                 .with("reason", change.explanation())
+                .besidePairs(brief(change, report))
                 .log(message(member, change, report));
     }
 
@@ -49,6 +50,15 @@ final class TransitionLog {
         String subject = change.subject().startsWith("check:") ? change.subject() : "the node";
         String message = member + ": " + subject + " is " + change.to().replace('_', ' ') + readiness(change, report);
         return change.explanation().isEmpty() ? message : message + ": " + change.explanation();
+    }
+
+    /** Returns what the pairs do not say. */
+    private static String brief(Transition change, HealthReport report) {
+        if (change.from().equals(change.to())) {
+            return "The cause has changed.";
+        }
+        boolean misleads = !readiness(change, report).isEmpty() && !report.isReady();
+        return misleads ? "The status has changed, and the node is not ready." : "The status has changed.";
     }
 
     /** Readers take "healthy" and "degraded" for "ready", and a node that was never ready has no other line to correct them. */

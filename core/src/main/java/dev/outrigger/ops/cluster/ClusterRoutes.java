@@ -21,11 +21,15 @@ import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.shard.ShardProvider;
+import dev.outrigger.text.Excerpt;
+import dev.outrigger.text.Sentences;
 import dev.outrigger.text.TypedValues;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -42,6 +46,7 @@ import java.util.stream.Collectors;
 public final class ClusterRoutes {
 
     private static final String TAG = "cluster";
+    private static final int MAX_TYPES_CHARS = 200;
     private static final String PROVIDER_UNAVAILABLE = "The call to the host timed out or failed.";
 
     private static final Operation LEAVE = Operation.of(TAG)
@@ -89,7 +94,7 @@ public final class ClusterRoutes {
         this.shardSafety = shardSafety;
         this.shards = shards;
         this.health = health;
-        this.shardExecutor = new ProviderExecutor("shards'", shardCalls, lane, loop);
+        this.shardExecutor = new ProviderExecutor("shard", shardCalls, lane, loop);
     }
 
     /**
@@ -147,14 +152,19 @@ public final class ClusterRoutes {
                 .first("type")
                 .filter(value -> !value.isBlank())
                 .orElseThrow(() ->
-                        Problem.badRequest("Missing query parameter: type").asException());
+                        Problem.badRequest("The query parameter type is missing. Add ?type= with a type of shards.").asException());
         return Response.async(providerExecutor.submit(() -> regions(type)));
     }
 
     /** Runs on the ops lane. */
     private Response regions(String type) throws Exception {
-        if (!provider.shardTypes().contains(type)) {
-            throw Problem.notFound("No such type of shards").asException();
+        Collection<String> types = provider.shardTypes();
+        if (!types.contains(type)) {
+            String known = types.isEmpty()
+                    ? "This cluster has none."
+                    : "Use one of these: " + String.join(", ", new TreeSet<>(types)) + ".";
+            throw Problem.notFound("No such type of shards exists. " + Excerpt.of(known, MAX_TYPES_CHARS))
+                    .asException();
         }
         return ClusterJson.regions(type, provider.shardRegions(type));
     }
@@ -211,18 +221,25 @@ public final class ClusterRoutes {
 
     private static Response leaveIfSafe(SafetyResult result, ClusterLeave leave) {
         if (!result.allowsLeaving() && !leave.isLeavingOrLeft()) {
-            throw Problem.of(409, "This node cannot leave safely now: " + risks(result.safety()))
+            throw Problem.of(409, risks(result.safety()))
                     .asException();
         }
         leave.begin();
         return LEAVING;
     }
 
+    /** Names all risks, and explains the first. Does not mention {@code force}, which would bring them about. */
     private static String risks(RestartSafety safety) {
-        return safety.reasons().stream()
+        List<BuiltInReason> risks = safety.reasons().stream()
                 .filter(risk -> risk != BuiltInReason.SINGLE_REPLICA)
-                .map(BuiltInReason::label)
-                .collect(Collectors.joining(", "));
+                .toList();
+        String labels = risks.stream().map(BuiltInReason::label).collect(Collectors.joining(", "));
+        return Sentences.join(
+                "This node cannot leave safely now: " + labels,
+                risks.stream()
+                        .findFirst()
+                        .map(first -> first.meaning() + " " + first.action())
+                        .orElse(""));
     }
 
     private Response down(Request request) {
@@ -242,14 +259,16 @@ public final class ClusterRoutes {
     private Response down(NodeAddress address) throws Exception {
         ClusterState state = provider.state();
         if (state.self().address().equals(address)) {
-            throw Problem.of(409, "A node cannot declare itself dead: it can leave")
+            throw Problem.of(409, 
+                            "A node cannot declare itself dead. To take it out of the cluster, send it POST /cluster/leave.")
                     .asException();
         }
         boolean exists = state.others().stream()
                 .anyMatch(member ->
                         member.address().equals(address) && !member.status().isGone());
         if (!exists) {
-            throw Problem.notFound("No such member, or it is down already").asException();
+            throw Problem.notFound("The cluster has no member " + address.value()
+                            + ", or it is already down. GET /cluster/members lists the addresses and their states.").asException();
         }
         provider.down(address);
         return ClusterJson.downed(address);

@@ -107,8 +107,9 @@ final class ProviderExecutor {
         } catch (Throwable failure) {
             // Any exception of the host fails this request only.
             finish(call);
-            LOG.warn("The {} provider failed", provider, failure);
-            call.result().completeExceptionally(busy("The " + provider + " provider could not be asked"));
+            LOG.warn("The host's {} provider failed, so a request is answered with 503.", provider, failure);
+            call.result().completeExceptionally(busy("The host's " + provider
+                            + " provider has failed. Try again. If it keeps failing, the outrigger.cluster log has its error."));
         }
     }
 
@@ -131,12 +132,15 @@ final class ProviderExecutor {
             lane.addSpareThread();
             waiting.forEach(other -> other.result().completeExceptionally(notResponding()));
             waiting.clear();
-            LOG.warn("The {} provider does not respond, and is not called again until it does", provider);
+            LOG.warn(
+                    "The {} provider does not respond, and is not called again until it does. Take a thread dump with"
+                            + " jstack to see what it waits for. If this lasts, restart the node.", provider);
         }
     }
 
     private ProblemException notResponding() {
-        return busy("The " + provider + " provider does not answer");
+        return busy("The host's " + provider + " provider does not answer, or the node is too busy to ask it. Try again."
+                + " If this lasts, take a thread dump with jstack and restart the node.");
     }
 
     private static ProblemException busy(String error) {

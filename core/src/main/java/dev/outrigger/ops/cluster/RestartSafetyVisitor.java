@@ -45,9 +45,9 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
         int lastId = id;
         startShard(newId, ShardNames.validOrNone(newName), newMinInSync);
         if (newId <= lastId) {
-            error = "shard id: " + describe() + " (expected: > " + lastId + ")";
+            error = "Shard " + describe() + " is reported out of order. Ids must ascend, so it must be above " + lastId + ".";
         } else if (newMinInSync < 0) {
-            error = "shard " + describe() + ", minInSync: " + newMinInSync + " (expected: >= 0)";
+            error = "Shard " + describe() + " is reported with a negative minInSync, " + newMinInSync + ".";
         }
         return error == null;
     }
@@ -58,7 +58,8 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
             return;
         }
         if (id < 0 || location == null || role == null || state == null) {
-            error = "shard " + describe() + ", a replica (expected: of a shard, with a location, a role and a state)";
+            error = "A replica is reported before its shard, or with null as its location, role or state (shard "
+                    + describe() + ").";
             return;
         }
         count(location, role == ReplicaRole.VOTER, state);
@@ -122,7 +123,7 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
             return;
         }
         if (replicas == 0) {
-            error = "shard " + describe() + ": no replica (expected: one or more)";
+            error = "Shard " + describe() + " is reported without any replica.";
         } else if (replicas == 1) {
             addIf(runsLocally, singleReplica);
         } else {

@@ -12,6 +12,7 @@ import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.ops.health.PreviousRun.End;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -57,7 +58,7 @@ public final class RunFile implements AutoCloseable {
     public static RunFile open(Path directory) throws IOException {
         DurableFile.createDirectories(directory);
         LockFile lock = LockFile.tryLock(directory.resolve(NAME + ".lock"))
-                .orElseThrow(() -> new IOException("in use by another sidecar: " + directory));
+                .orElseThrow(() -> new InUseException(directory));
         try {
             return open(directory.resolve(NAME), lock);
         } catch (IOException | RuntimeException | Error e) {
@@ -164,6 +165,15 @@ public final class RunFile implements AutoCloseable {
         ByteBuffer remaining = ByteBuffer.wrap(padded);
         while (remaining.hasRemaining()) {
             channel.write(remaining, position + remaining.position());
+        }
+    }
+
+    private static final class InUseException extends IOException implements ExpectedFailure {
+
+        private static final long serialVersionUID = 1;
+
+        InUseException(Path directory) {
+            super("The directory " + directory + " is in use by another sidecar. Give each node its own directory.");
         }
     }
 }

@@ -2,7 +2,9 @@ package dev.outrigger.ops.health;
 
 import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -60,7 +62,14 @@ public final class RunRecorder implements AutoCloseable {
     }
 
     private static void warn(String nodeId, IOException e) {
-        LOG.warn("{}: how this process ends will not be recorded: {}", nodeId, e.toString());
+        String message = "The node works, but how this process ends will not be recorded";
+        LOG.warn(
+                "{}: {}",
+                nodeId,
+                e instanceof ExpectedFailure
+                        ? message + "."
+                        : IoCause.of(e).explain(message + ", because " + RunFile.NAME + " cannot be written"),
+                e);
     }
 
     /** Returns how the last process ran, or nothing if this is the first. */
@@ -89,7 +98,7 @@ public final class RunRecorder implements AutoCloseable {
         try {
             file.close();
         } catch (IOException e) {
-            LOG.warn("The runFile of this process could not be closed", e);
+            LOG.warn("The file {} could not be closed. Nothing needs to be done.", RunFile.NAME, e);
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
+import dev.outrigger.cluster.internal.PeerFault;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.json.JsonSchema;
@@ -158,7 +159,8 @@ final class StatusProblems {
             return;
         }
         if (!member.answers()) {
-            add(member.address(), MemberProblem.of(BuiltInReason.NO_ANSWER, "no answer"));
+            String action = member.fault().map(PeerFault::action).orElse(BuiltInReason.NO_ANSWER.action());
+            add(member.address(), new MemberProblem(BuiltInReason.NO_ANSWER.label(), member.silence(), action, ""));
             return;
         }
         List<MemberProblem> told = problemsToldBy(member, cluster);
@@ -171,7 +173,8 @@ final class StatusProblems {
             return;
         }
         if (told.isEmpty()) { // it has an older version, or does not tell its health
-            add(member.address(), new MemberProblem("health", member.message(), "", ""));
+            String action = member.fault().map(PeerFault::action).orElse("");
+            add(member.address(), new MemberProblem("health", member.message(), action, ""));
         }
         told.forEach(problem -> add(member.address(), problem));
     }

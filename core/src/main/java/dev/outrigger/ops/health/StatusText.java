@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.MemberDetails;
+import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
@@ -32,12 +33,12 @@ import java.util.function.Supplier;
  *
  * <pre>
  *   DEGRADED  n3 does not answer; 4 shards have lost a replica
- *   do        n3: Start the member. If it is already running, check its log and the network between the members.
+ *   do        n3: Start the member. If it is already running, check that its sidecar listens on the address that …
  *
  *   node      n1, version 1.2, up for 3h12m, ready
  *   members   n1 is healthy and ready, leads 2 shards, not safe to restart (this node)
  *             n2 is healthy and ready, leads 2 shards, not safe to restart
- *             n3 does not answer
+ *             n3 does not answer, because the connection is refused
  *   checks    6, all healthy
  *   shards    4 here, all healthy
  *   backup    the last backup recorded on this node was completed 20 h ago
@@ -150,8 +151,8 @@ public final class StatusText implements Handler {
         try {
             return requireNonNull(line.get(), "the line");
         } catch (RuntimeException | Error e) {
-            LOG.warn("The line '{}' of /?verbose failed", name, e);
-            return "not known; the log says why";
+            LOG.warn("The line '{}' of /?verbose failed. Report this error to the developers of the host.", name, e);
+            return "not known, because the code for this line has failed; the outrigger.health log has its error";
         }
     }
 
@@ -207,7 +208,11 @@ public final class StatusText implements Handler {
 
     private static String describe(MemberRow row, ClusterHealth cluster) {
         if (!row.answers() && !row.status().isGone()) {
-            return row.address() + " does not answer";
+            return cluster.problems().stream()
+                    .filter(problem -> problem.address().equals(row.address()))
+                    .map(MemberHealth::explain)
+                    .findFirst()
+                    .orElse(row.address() + " does not answer");
         }
         if (row.status() != MemberStatus.UP) {
             return row.address() + " is " + row.status().label();

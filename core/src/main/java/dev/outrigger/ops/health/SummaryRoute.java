@@ -139,7 +139,8 @@ public final class SummaryRoute implements Handler {
         monitor.requestReport(); // The check of the shards may hang.
         Published current = latest;
         if (current == null || nanoTime.getAsLong() - current.nanos() > MAX_AGE_NANOS) {
-            throw Problem.busy("The health of this member is not known now", 1).asException();
+            throw Problem.busy(
+                            "This member has no recent health report, because it is starting or overloaded. Try again.", 1).asException();
         }
         return request.header("If-None-Match").filter(current.etag()::equals).isPresent()
                 ? Response.empty(304).withHeader("ETag", current.etag())

@@ -73,7 +73,8 @@ public final class VerdictNotifier implements AutoCloseable {
             if (!hasFailed) {
                 hasFailed = true;
                 LOG.error(
-                        "A listener of the verdict failed. It is called again, and further failures are not logged", e);
+                        "The host's listener of the health verdict failed. It is called again, and further failures are not"
+                                + " logged. Report this error to the developers of the host.", e);
             }
         }
         return INTERVAL.toNanos();

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** The text of an exposition. Read by one thread at a time, and aborted by any. */
 final class ExpositionBody implements BodyStream {
 
-    private static final Problem ABORTED = Problem.busy("Newer scrapes need the memory of this one", 1);
+    private static final Problem ABORTED = Problem.busy(
+            "This scrape was read too slowly, and newer scrapes need its memory. Try again, or use fewer scrapers.", 1);
 
     private final OpenExpositions open;
     private Optional<ByteBuffer> firstPiece;

@@ -8,7 +8,8 @@ import dev.outrigger.log.Log;
 final class MemoryWarning {
 
     private static final Log LOG = Log.of("outrigger.metrics");
-    private static final Problem NO_MEMORY = Problem.busy("The node has too little memory for the scrape", 1);
+    private static final Problem NO_MEMORY = Problem.busy(
+            "The node has too little memory for the scrape. Give the JVM more memory, or serve fewer series.", 1);
 
     private volatile boolean logged;
 
@@ -17,7 +18,7 @@ final class MemoryWarning {
         if (!logged) {
             LOG.warn(
                     "A scrape failed, because the JVM is out of memory (" + error.getMessage()
-                            + "). Give the JVM more of what it lacks, or serve fewer series",
+                            + "). Give the JVM more of what it lacks, or serve fewer series.",
                     error);
             logged = true; // Only now, since the warning needs memory too.
         }

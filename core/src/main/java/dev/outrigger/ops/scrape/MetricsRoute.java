@@ -49,8 +49,10 @@ public final class MetricsRoute implements NonBlockingHandler {
             200, "The metrics, in the format that Accept prefers.", AcceptedFormat.PROTOBUF, JsonSchema.bytes());
 
     private static final Problem TOO_SLOW =
-            Problem.busy("The metrics could not be written within the scrape's timeout", 1);
-    private static final Problem LANE_FULL = Problem.busy("Too many scrapes at once", 1);
+            Problem.busy(
+                    "The metrics could not be written within the scrape's timeout. Raise scrape_timeout in Prometheus, or"
+                            + " check whether the node is overloaded.", 1);
+    private static final Problem LANE_FULL = Problem.busy("Too many scrapes run at once. Try again, or scrape less often.", 1);
 
     private final SharedCollector collector;
     private final EventLoopScheduler timer;
@@ -130,7 +132,7 @@ public final class MetricsRoute implements NonBlockingHandler {
         if (response.completeExceptionally(TOO_SLOW.asException()) && !late) {
             late = true;
             LOG.warn("The metrics could not be written in time, so /metrics answers 503. Raise scrape_timeout, or look"
-                    + " for pauses of the JVM, a lack of heap, CPU or threads, and routes that block the lane SCRAPE");
+                    + " for pauses of the JVM, a lack of heap, CPU or threads, and routes that block the lane SCRAPE.");
         }
     }
 
