@@ -8,6 +8,7 @@ public final class ChangedFileException extends TableException {
     private static final long serialVersionUID = 1L;
 
     ChangedFileException(String path, String what) {
-        super("file: '" + path + "' " + what + " (expected: a snapshot, which does not change)");
+        super("The file " + quoted(path) + " " + what + ", its length in the snapshot. The application's developer must make sure that the files"
+                + " of a snapshot do not change until it is closed.");
     }
 }

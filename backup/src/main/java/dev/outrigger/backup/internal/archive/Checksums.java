@@ -73,16 +73,16 @@ final class Checksums {
                     JsonReader.object(json, MAX_BYTES)
                             .optionalStrings(CRC32C)
                             .orElseThrow(
-                                    () -> new IllegalArgumentException(CRC32C + ": missing (expected: to be there)")),
+                                    () -> new IllegalArgumentException(CRC32C + " is missing")),
                     files);
         } catch (JsonFormatException | IllegalArgumentException e) {
-            throw new CorruptArchiveException(ENTRY_NAME + ": " + e.getMessage(), e);
+            throw CorruptArchiveException.inEntry(ENTRY_NAME, e);
         }
     }
 
     private static Checksums of(List<String> texts, int files) {
         if (texts.size() != files) {
-            throw new IllegalArgumentException(CRC32C + ": of " + texts.size() + " files (expected: " + files + ")");
+            throw new IllegalArgumentException("it has checksums of " + texts.size() + " files instead of " + files);
         }
         Checksums checksums = new Checksums(files);
         for (int i = 0; i < files; i++) {
@@ -94,7 +94,7 @@ final class Checksums {
     private static int value(String text) {
         if (text.length() != DIGITS || !text.chars().allMatch(HexFormat::isHexDigit)) {
             throw new IllegalArgumentException(
-                    CRC32C + ": malformed (expected: " + DIGITS + " hexadecimal digits each)");
+                    "a checksum does not have " + DIGITS + " hexadecimal digits");
         }
         return HexFormat.fromHexDigits(text);
     }

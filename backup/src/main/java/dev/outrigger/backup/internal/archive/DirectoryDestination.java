@@ -84,8 +84,7 @@ final class DirectoryDestination extends ArchiveDestination {
             return root.resolve(name);
         } catch (InvalidPathException e) {
             throw new TableException(
-                    "name: " + TableException.quoted(name)
-                            + " (expected: one that this file system knows; start the process with LC_ALL=C.UTF-8)",
+                    "Cannot create the file " + TableException.quoted(name) + ": its name is not valid in the locale of this process. " + TableException.USE_UTF_8 + ", and try again.",
                     e);
         }
     }

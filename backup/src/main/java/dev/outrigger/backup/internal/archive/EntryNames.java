@@ -51,7 +51,6 @@ final class EntryNames {
 
     private static IllegalArgumentException conflict(EntryName name) {
         return new IllegalArgumentException(
-                "path: " + name
-                        + " (expected: sorted paths, each once, none below another file, and no name of the archive's own entries)");
+                "the path " + name + " is there twice, out of order, below another file, or reserved for the archive's own entries");
     }
 }

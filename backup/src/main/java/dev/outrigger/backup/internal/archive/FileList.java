@@ -46,7 +46,7 @@ final class FileList {
             Parser parser = new Parser();
             return parser.files(parser.parse(json));
         } catch (JsonFormatException | IllegalArgumentException e) {
-            throw new CorruptArchiveException(ENTRY_NAME + ": " + e.getMessage(), e);
+            throw CorruptArchiveException.inEntry(ENTRY_NAME, e);
         }
     }
 
@@ -83,7 +83,7 @@ final class FileList {
          */
         List<ArchivedFile> files(JsonObject document) {
             if (document.optionalObjects(FILES).isEmpty()) {
-                throw new IllegalArgumentException(FILES + ": missing (expected: an array of objects)");
+                throw new IllegalArgumentException("the list of files is missing");
             }
             if (failure.isPresent()) {
                 throw failure.get();

@@ -58,8 +58,7 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
     byte[] encode() {
         byte[] json = JsonWriter.object(this::write);
         if (json.length > maxBytes(files.size())) {
-            throw new IllegalArgumentException("header of a shard with " + files.size() + " files: " + json.length
-                    + " bytes (expected: <= " + maxBytes(files.size()) + ")");
+            throw new IllegalArgumentException("The header of a shard with " + files.size() + " files has " + json.length + " bytes, more than the limit of " + maxBytes(files.size()) + ". The application's developer must shorten the description of the shard.");
         }
         return json;
     }
@@ -92,7 +91,7 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
             FileList.Parser files = new FileList.Parser();
             return decode(files.parse(json), files);
         } catch (JsonFormatException | IllegalArgumentException | DateTimeParseException e) {
-            throw new CorruptArchiveException(ENTRY_NAME + ": " + e.getMessage(), e);
+            throw CorruptArchiveException.inEntry(ENTRY_NAME, e);
         }
     }
 
@@ -100,10 +99,10 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
         long version = json.longValue("format_version");
         if (version != FORMAT_VERSION && version != CONTINUED_FORMAT_VERSION) {
             throw new IllegalArgumentException(
-                    "format_version: " + version + " (expected: <= " + CONTINUED_FORMAT_VERSION + ")");
+                    "it has the format_version " + version + ", " + CorruptArchiveException.LATER_VERSION);
         }
         if (!json.string("compression").equals(COMPRESSION)) {
-            throw new IllegalArgumentException("compression: another (expected: " + COMPRESSION + ")");
+            throw new IllegalArgumentException("its compression is not " + COMPRESSION);
         }
         JsonObject shard = json.object("shard");
         ArchiveHeader header = new ArchiveHeader(
@@ -119,7 +118,7 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
     private static ShardDescription description(JsonObject json) {
         long id = json.longValue("id");
         if (id > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("id: " + id + " (expected: <= " + Integer.MAX_VALUE + ")");
+            throw new IllegalArgumentException("the shard id " + id + " is too large");
         }
         return ArchiveHeader.read(json, Math.toIntExact(id));
     }

@@ -131,7 +131,7 @@ public final class ShardArchiveReader {
         Optional<EntryName> missing = files.firstMissing();
         if (missing.isPresent()) {
             throw new CorruptArchiveException(
-                    "file: " + missing.get() + " is missing (expected: what the header lists)");
+                    "the archive lacks the file " + missing.get());
         }
         compare(found, readChecksums(entry.orElseThrow(ShardArchiveReader::noChecksums), files.size()), files);
     }
@@ -161,7 +161,7 @@ public final class ShardArchiveReader {
     private byte[] readMetadataEntry(TarEntry entry, int most) throws IOException, InterruptedException {
         if (entry.bytes() > most) {
             throw new CorruptArchiveException(
-                    entry.name() + ": " + entry.bytes() + " bytes (expected: <= " + most + ")");
+                    "the entry " + entry.name() + " of the archive has " + entry.bytes() + " bytes, more than the limit of " + most);
         }
         byte[] json = new byte[(int) entry.bytes()];
         transferControl.acquire(Math.min(json.length, buffer.length));
@@ -172,11 +172,11 @@ public final class ShardArchiveReader {
 
     private static CorruptArchiveException noHeader() {
         return new CorruptArchiveException(
-                "first entry: another, or none (expected: " + HeaderDocument.ENTRY_NAME + ")");
+                "the archive does not begin with " + HeaderDocument.ENTRY_NAME);
     }
 
     private static CorruptArchiveException noChecksums() {
-        return new CorruptArchiveException("last entry: another (expected: " + Checksums.ENTRY_NAME + ")");
+        return new CorruptArchiveException("the archive does not end with " + Checksums.ENTRY_NAME);
     }
 
     /** Checks the names of a list, and that there are not more files than expected. */
@@ -189,14 +189,14 @@ public final class ShardArchiveReader {
             try {
                 names.add(file.name());
             } catch (IllegalArgumentException e) {
-                throw new CorruptArchiveException(HeaderDocument.ENTRY_NAME + ": " + e.getMessage(), e);
+                throw CorruptArchiveException.inEntry(HeaderDocument.ENTRY_NAME, e);
             }
         }
         return new ListedFiles(files);
     }
 
     private CorruptArchiveException otherNumberOfFiles() {
-        return new CorruptArchiveException("entries: " + listedFiles + " (expected: " + expected.entries() + ")");
+        return new CorruptArchiveException("the archive lists " + listedFiles + " files instead of " + expected.entries());
     }
 
     private void extract(TarEntry entry, ListedFiles files, Checksums found) throws IOException, InterruptedException {
@@ -206,13 +206,12 @@ public final class ShardArchiveReader {
         }
         OptionalInt position = files.find(entry.name()); // A listed name was validated already.
         if (position.isEmpty()) {
-            throw new CorruptArchiveException("file: " + parseName(entry.name())
-                    + " is there twice, or not listed (expected: what the header lists)");
+            throw new CorruptArchiveException("the archive has the file " + parseName(entry.name()) + " twice, or does not list it");
         }
         ArchivedFile file = files.get(position.getAsInt());
         if (entry.bytes() != file.bytes()) {
             throw new CorruptArchiveException(
-                    "file: " + file.name() + " has " + entry.bytes() + " bytes (expected: " + file.bytes() + ")");
+                    "the file " + file.name() + " in the archive has " + entry.bytes() + " bytes instead of " + file.bytes());
         }
         found.set(position.getAsInt(), copy(file));
     }
@@ -221,7 +220,7 @@ public final class ShardArchiveReader {
         OptionalInt damaged = found.firstDifference(listed);
         if (damaged.isPresent()) {
             EntryName name = files.get(damaged.orElseThrow()).name();
-            throw new CorruptArchiveException("file: " + name + " is damaged (expected: its CRC32C)");
+            throw new CorruptArchiveException("the file " + name + " in the archive does not match its checksum");
         }
     }
 
@@ -233,7 +232,7 @@ public final class ShardArchiveReader {
                         : entry.name());
         if (entry.bytes() != 0 || !files.isDirectory(name.value()) || !directories.add(name.value())) {
             throw new CorruptArchiveException(
-                    "directory: " + name + " (expected: once, and only one that leads to a file)");
+                    "the archive has the directory " + name + " twice, with content, or without a file in it");
         }
     }
 
@@ -241,7 +240,7 @@ public final class ShardArchiveReader {
         try {
             return new EntryName(name);
         } catch (IllegalArgumentException e) {
-            throw new CorruptArchiveException(String.valueOf(e.getMessage()), e);
+            throw new CorruptArchiveException("the archive has a malformed name: " + e.getMessage(), e);
         }
     }
 
@@ -267,7 +266,7 @@ public final class ShardArchiveReader {
             transferControl.acquire(TarHeader.BYTES);
         } while (archive.readTail(buffer));
         if (archive.rawBytes() - from < TarHeader.BYTES) {
-            throw new CorruptArchiveException("tar: cut short (expected: two blocks of zeros at its end)");
+            throw new CorruptArchiveException("the archive is cut short at the end of its tar");
         }
         reportProgress();
     }

@@ -21,6 +21,7 @@ import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -167,7 +168,7 @@ public final class BackupAttempt {
         try {
             lock.recordCompleted();
         } catch (IOException e) {
-            LOG.warn("Backup {}: the next process writes the last tables again", request.id(), e);
+            LOG.warn("Backup {} could not record its progress. After the restart, it writes the last tables again.", request.id(), e);
         }
     }
 
@@ -190,7 +191,9 @@ public final class BackupAttempt {
         try {
             return repository.manifests().read(request.id());
         } catch (BadManifestException e) {
-            throw conflict(String.valueOf(e.getMessage()));
+            throw conflict(Sentences.join(
+                    "a backup whose manifest cannot be read, so choose another backup_id",
+                    String.valueOf(e.getMessage())));
         }
     }
 
@@ -240,7 +243,7 @@ public final class BackupAttempt {
                     repository.lockedUntil(decided),
                     Increment.of(decided));
         }
-        throw conflict("it is " + describe(decided));
+        throw conflict(describe(decided));
     }
 
     private void release(Optional<LockRecord> lock, Manifest decided) throws IOException {
@@ -261,17 +264,17 @@ public final class BackupAttempt {
         BackupSeries.sweep(context, repository, left);
     }
 
-    private BackupConflictException conflict(String reason) {
+    private BackupConflictException conflict(String owner) {
         return new BackupConflictException(
-                "backup_id: '" + request.id().clientId() + "' (expected: one that is not there; " + reason + ")");
+                "The id '" + request.id().clientId() + "' belongs to " + owner);
     }
 
     private static String describe(Manifest existing) {
         return switch (existing.status()) {
-            case COMPLETED, PARTIAL -> "a backup of " + existing.timestamp();
-            case DELETING -> "being deleted";
-            case DELETED -> "a backup that was deleted";
-            case ABORTED -> "a backup that was aborted; request a new one instead of trying its job again";
+            case COMPLETED, PARTIAL -> "a backup of " + existing.timestamp() + ". Choose another backup_id.";
+            case DELETING -> "a backup that is being deleted. Wait until it is gone, or choose another backup_id.";
+            case DELETED -> "a backup that was deleted. Request a new backup, which may have the same id.";
+            case ABORTED -> "a backup that was aborted. Request a new backup instead of trying its job again.";
         };
     }
 
@@ -295,7 +298,7 @@ public final class BackupAttempt {
     private ManifestTable asStored(ManifestTable table) {
         return table.error().isPresent() && repository.files().recipients().encrypt()
                 ? ManifestTable.failed(
-                        table.name(), "job " + jobId + " and the log of node " + context.nodeId() + " have the reason")
+                        table.name(), "The reason is not stored in an encrypted backup. Job " + jobId + " and the log of node " + context.nodeId() + " have it.")
                 : table;
     }
 
@@ -314,7 +317,8 @@ public final class BackupAttempt {
         } catch (BadManifestException e) {
             // This writer may have written it. Then the files belong to a committed backup.
             throw new IOException(
-                    "the existing manifest cannot be read, so it is unknown whether the backup is committed", e);
+                    "A manifest with the id of this backup exists and cannot be read, so it is unknown whether"
+                + " the backup is committed.", e);
         }
     }
 

@@ -28,7 +28,9 @@ public record BackupOutcome(
 
     /** Says why there is no backup, if the status is {@code failed}. */
     public String failure() {
-        return tables.isEmpty() ? "the node has no table" : "no table could be backed up";
+        return tables.isEmpty() ? "The node has no table, so there is no backup."
+                + " If it should have data, check its data directory, and that the volume is mounted."
+                : "No table could be backed up. The error of each table says why.";
     }
 
     /** Returns how the backup has ended. If every table has failed, there is no backup. */

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.series.Series;
@@ -100,10 +101,14 @@ final class BackupSeries {
             if (damage.isPresent()) {
                 recordDamage(id.get(), damage.get().reason());
                 throw new BackupConflictException(
-                        damage.get().reason() + " (expected: nobody else writes or removes what is claimed)");
+                        WrittenObjects.describeLoss(
+                                Piece.namedBy(damage.get().reason()).map(Object::toString).orElse(damage.get().shard().file().name().value()),
+                                "was removed from or changed at"));
             }
         } catch (ArchivedObjectsException e) {
-            attempt.warn("the storage class of the archives cannot be read at once, so backups share no pieces");
+            attempt.warn("The storage class of the backups cannot be read at once, so each incremental backup"
+                + " stores all data again. Set s3-storage-class to a class that needs no restore before"
+                + " reading, such as STANDARD_IA.");
         }
         return filesLockedUntil.isEmpty()
                 ? filesLockedUntil
@@ -117,7 +122,7 @@ final class BackupSeries {
             new Sweep(context, repository, JobControl.NONE, ListReading.NEVER).run(series, Set.of());
         } catch (IOException e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.warn("Some pieces of series {} may remain; a cleanup removes them later", series, e);
+            LOG.warn("Some files of an unfinished incremental backup may remain (series {}). A later cleanup removes them.", series, e);
         }
     }
 }

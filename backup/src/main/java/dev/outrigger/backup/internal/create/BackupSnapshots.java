@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.series.SeriesBases;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -132,9 +133,11 @@ public final class BackupSnapshots implements AutoCloseable {
             throw e; // The next attempt can take them together.
         } catch (Exception | Error e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.warn("The host could not take the snapshots of all tables together; each table gets its own", e);
+            LOG.warn("The application could not take the snapshots of all tables together. Each table gets its own.", e);
             addWarning(
-                    "the tables are not of one moment: the host could not take their snapshots together; the log has more");
+                    Sentences.join(
+                    "The tables of this backup are not of one moment",
+                    TableException.explain("Their snapshots could not be taken together", e)));
             return;
         }
         together.addAll(taken.keySet());

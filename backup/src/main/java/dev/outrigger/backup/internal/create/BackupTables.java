@@ -11,6 +11,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -87,8 +88,9 @@ final class BackupTables {
                 attempt.size().add(table, 0, 0); // It has failed if its size is still unknown.
                 attempt.lock().recordIfDue(requested.size());
             } catch (StaleSnapshotException e) {
-                attempt.warn("table " + table + " needed a second snapshot, which copies all files"
-                        + " except unchanged immutable ones: " + e.getMessage());
+                attempt.warn(Sentences.join(
+                        "Table " + table + " needed a second snapshot, which copies all files except unchanged immutable ones",
+                        String.valueOf(e.getMessage())));
                 // What was written stays until the backup is decided: a later attempt may have taken it over.
                 List<TableName> again = snapshots.retake(table, attempt.context());
                 again.forEach(done::remove);
@@ -107,7 +109,7 @@ final class BackupTables {
         } catch (IOException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new IOException("the tables cannot be listed", e);
+            throw new IOException("The application cannot list its tables.", e);
         }
     }
 
@@ -157,9 +159,10 @@ final class BackupTables {
 
     private ManifestTable failTable(TableName table, Throwable e) throws IOException {
         Interrupts.throwIfInterrupted(e);
-        LOG.warn("Backup {}: table {} failed", request.id(), table, e);
-        control.log("table " + table + " failed: " + describe(e));
-        ManifestTable failed = ManifestTable.failed(table, describe(e));
+        String error = describe(table, e);
+        LOG.warn("Backup {}: table {} failed. {}", request.id(), table, error, e);
+        control.log(Sentences.join("Table " + table + " failed", error));
+        ManifestTable failed = ManifestTable.failed(table, error);
         writer.discard(failed, attempt);
         if (e instanceof MemberFailedException) {
             attempt.lock().restoreIfReplaced();
@@ -168,12 +171,12 @@ final class BackupTables {
     }
 
     /** Returns a failure's text for clients. It contains no path of this machine; the log has the details. */
-    private static String describe(Throwable failure) {
+    private static String describe(TableName table, Throwable failure) {
         if (failure instanceof StoreFullException full) {
-            return "there is no space left at the location: " + full.reason();
+            return full.describe();
         }
         return failure instanceof MemberFailedException
                 ? String.valueOf(failure.getMessage())
-                : TableException.describe(failure, "the table could not be read; the log has more");
+                : TableException.explain("Cannot take or read the snapshot of table " + table, failure);
     }
 }

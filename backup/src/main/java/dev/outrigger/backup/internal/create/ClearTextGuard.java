@@ -69,9 +69,9 @@ public final class ClearTextGuard {
             return refusalOfAll;
         }
         return cause(request, repository, members, index)
-                .map(cause -> "recipients: none (expected: some, since " + cause
-                        + "). Start this node with its backup-recipients-file, which is recipientsFile() or encryptTo() in code."
-                        + " To back up without encryption, set backup-allow-clear, which is allowClear() in code");
+                .map(cause -> "The backup is refused, because this node has no public keys (recipients) to encrypt it, although " + cause + ". Start this node with its backup-recipients-file, which is recipientsFile() or"
+                + " encryptTo() in code. Only if everybody who can read the location may read the data, set"
+                + " backup-allow-clear, which is allowClear() in code.");
     }
 
     private Optional<String> cause(
@@ -84,14 +84,14 @@ public final class ClearTextGuard {
         }
         Optional<LockRecord> lock = repository.locks().heldBy(request.id(), request.token());
         if (lock.isPresent() && lock.get().recipients().encrypt()) {
-            return Optional.of("this backup was begun with some");
+            return Optional.of("this backup was begun with encryption");
         }
         for (int i = index.size() - 1; i >= 0; i--) {
             BackupId id = index.get(i).id();
             Optional<Recipients> newest = id.equals(request.id()) ? Optional.empty() : recipients(repository, id);
             if (newest.isPresent()) {
                 return newest.filter(Recipients::encrypt)
-                        .map(any -> "the newest backup of this writer, " + id.clientId() + ", is encrypted");
+                        .map(any -> "the newest backup of this node or cluster, " + id.clientId() + ", is encrypted");
             }
         }
         return encryptedPredecessor(repository, members);
@@ -101,7 +101,7 @@ public final class ClearTextGuard {
             throws IOException {
         Optional<BackupReference> noted = predecessors.encryptedInNote(repository.location());
         if (noted.isPresent()) {
-            return Optional.of("this node may replace the writer of the encrypted backup " + noted.get());
+            return Optional.of("this node may replace the one that made the encrypted backup " + noted.get());
         }
         // The restore of the backup that the note names ends the note, before the first backup is made.
         List<BackupReference> restored = Stream.concat(

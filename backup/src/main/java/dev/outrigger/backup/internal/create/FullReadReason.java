@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.create;
 /** Why a backup reads every file of a shard. If its files have different reasons, the job names the one that is last here. */
 enum FullReadReason {
     TOO_SMALL("its immutable files are all smaller than 1 MiB"),
-    NOT_DECLARED("the host declares none of its large files immutable, or the snapshot has copied them"),
+    NOT_DECLARED("the application declares none of its large files immutable, or the snapshot has copied them"),
     UNIDENTIFIED("its immutable files cannot be identified on this file system, or have changed since the snapshot"),
     UNKNOWN_FILES("its immutable files are new, or were just written or open for writing at their last reading"),
     UNKNOWN_WRITERS("this system does not tell which files are open for writing, as Linux does in /proc"),

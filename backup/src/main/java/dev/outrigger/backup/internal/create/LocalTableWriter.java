@@ -48,7 +48,7 @@ public final class LocalTableWriter implements TableWriter {
         Optional<OpenTable> open =
                 CurrentJob.call(attempt.control(), () -> attempt.snapshots().open(table, attempt.context()));
         if (open.isEmpty()) {
-            return ManifestTable.failed(table, "there is no such table");
+            return ManifestTable.failed(table, TableWriter.noSuchTable(table));
         }
         ListedTable files = open.get().files();
         Map<Integer, ManifestShard> written = open.get().written();

@@ -1,7 +1,9 @@
 package dev.outrigger.backup.internal.create;
 
+import dev.outrigger.log.ExpectedFailure;
+
 /** Thrown if members of the cluster do not write the requested shards. The message is for people. */
-public final class MemberFailedException extends Exception {
+public final class MemberFailedException extends Exception implements ExpectedFailure {
 
     private static final long serialVersionUID = 1L;
 

@@ -46,7 +46,7 @@ final class ResumedTableVerifier {
                 throw e;
             }
             LOG.warn(
-                    "Backup {}: table {} is written again: {}",
+                    "Backup {} writes table {} again, since the store does not return a file of the earlier attempt ({})",
                     attempt.request().id(),
                     table.name(),
                     e.reason());

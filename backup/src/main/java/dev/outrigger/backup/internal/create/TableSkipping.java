@@ -141,10 +141,10 @@ final class TableSkipping {
                 context.nodeId(),
                 context.clock().instant().truncatedTo(ChronoUnit.MILLIS));
         repository.changes().add(changed, context.random());
-        control.log("the immutable file " + paths.get(0)
+        control.log("The immutable file " + paths.get(0)
                 + (paths.size() > 1 ? ", and " + (paths.size() - 1) + " more," : "")
                 + " of table " + finding.table() + ", shard " + finding.shard() + ", has changed since backup "
-                + earlier.clientId() + ". The backup stores what the disk has now. Check the disk");
+                + earlier.clientId() + ". The backup stores what the disk has now. Check the disk.");
     }
 
     /** Prefers a backup that can be restored: the last one that had the files may have failed. */
@@ -173,8 +173,8 @@ final class TableSkipping {
     /** Says why a shard is read in full, unless the backup has given this reason before. */
     void log(int shard, FullReadReason why) {
         if (files.isFirst(repository.location(), backup, why.name())) {
-            String line = "reads every file of table " + table + ", shard " + shard + ", since " + why.reason
-                    + ". Further shards with this reason are not named";
+            String line = "The backup reads every file of table " + table + ", shard " + shard + ", since " + why.reason
+                    + ". Further shards with this reason are not named.";
             control.log(line);
             explanations.accept(line);
         }

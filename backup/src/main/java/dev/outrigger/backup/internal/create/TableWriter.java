@@ -41,4 +41,9 @@ public interface TableWriter {
 
     /** Removes what was written for a table that has failed, if that is safe before the backup is decided. */
     default void discard(ManifestTable failed, AttemptContext attempt) throws IOException {}
+
+    /** Returns the error of a table that is requested and does not exist, or was dropped during the backup. */
+    static String noSuchTable(TableName table) {
+        return "There is no table '" + table + "'. Check its name in table_names. If it was dropped, nothing needs doing.";
+    }
 }

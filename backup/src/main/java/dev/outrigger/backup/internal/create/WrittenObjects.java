@@ -39,15 +39,19 @@ public final class WrittenObjects {
             StoredObject file = files.get(i);
             Optional<StoredObject> now = found.get(i).map(Protection::object);
             if (!now.equals(Optional.of(file))) {
-                throw new BackupConflictException("file: " + file.name()
-                        + (now.isEmpty() ? " is gone" : " is not what was written")
-                        + " (expected: nobody else writes or removes what is claimed)");
+                throw new BackupConflictException(describeLoss(file.name().value(), now.isEmpty() ? "was removed from" : "was changed at"));
             }
         }
         List<Instant> dates = found.stream()
                 .flatMap(file -> file.flatMap(Protection::lockedUntil).stream())
                 .toList();
         return dates.size() < files.size() ? Optional.empty() : dates.stream().min(Comparator.naturalOrder());
+    }
+
+    /** @param fate such as "was removed from" */
+    static String describeLoss(String file, String fate) {
+        return "The file " + file + " " + fate + " the location before the backup was complete."
+                + " Check that no lifecycle rule or other program deletes or writes files there, and request a new backup.";
     }
 
     /** Removes files from this list, because they are deleted. */

@@ -25,8 +25,7 @@ public record BackupId(String value) implements Comparable<BackupId> {
     /** @throws IllegalArgumentException if the id is malformed */
     public BackupId {
         if (!STORED.matcher(value).matches() || value.contains("..") || isReserved(clientId(value))) {
-            throw new IllegalArgumentException(
-                    "backup_id: '" + value + "' (expected: " + ALLOWED + ", no '..', not '…-cluster')");
+            throw malformed(value);
         }
     }
 
@@ -37,9 +36,14 @@ public record BackupId(String value) implements Comparable<BackupId> {
      */
     public static BackupId ofClient(String value) {
         if (value.indexOf(SEPARATOR) >= 0) {
-            throw new IllegalArgumentException("backup_id: '" + value + "' (expected: " + ALLOWED + ")");
+            throw malformed(value);
         }
         return new BackupId(value);
+    }
+
+    private static IllegalArgumentException malformed(String value) {
+        return new IllegalArgumentException("backup_id: '" + value + "' (expected: 1 to 96 letters, digits, '.', '_' or '-', beginning with a letter or a"
+                + " digit; no '..', not 'cluster' or '…-cluster')");
     }
 
     /** Returns the id as clients know it: {@code b1} for {@code b1~2}. */

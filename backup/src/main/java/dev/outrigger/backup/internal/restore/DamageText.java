@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.restore;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Piece;
+import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.store.StoreException;
@@ -19,7 +19,7 @@ final class DamageText {
 
     /** @param reason as a verification result stores it; may name a piece that the file lists */
     static String of(BackupId backup, BackupFile file, String reason) {
-        String subject = "The file " + Piece.nameIn(reason).map(Object::toString).orElse(file.name().value()) + " of backup " + backup.clientId();
+        String subject = "The file " + Piece.namedBy(reason).map(Object::toString).orElse(file.name().value()) + " of backup " + backup.clientId();
         if (reason.endsWith(CorruptArchiveException.LATER_VERSION)) {
             return subject + " has a newer format. Restore it with the version that has written it, or a later one.";
         }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.restore;
 
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.store.StoreException;
 
@@ -11,12 +12,15 @@ final class FileInDoubtException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    FileInDoubtException(FailedReadException failure) {
+    private final String description;
+
+    FileInDoubtException(BackupId backup, FailedReadException failure) {
         super(failure.kind(), failure.reason(), "the store of backups", failure);
+        this.description = DamageText.of(backup, failure);
     }
 
     @Override
     public String describe() {
-        return "the backup is damaged, so repair this file or use another backup: " + reason();
+        return description;
     }
 }

@@ -66,21 +66,21 @@ public final class FilePlanStore implements PlanStore, AutoCloseable {
     private static StoredPlan decode(RestoreId restore, byte[] document) {
         int end = new String(document, 0, Math.min(document.length, MAX_HEADER), UTF_8).indexOf('\n');
         if (end < 0) {
-            throw new IllegalArgumentException("plan: truncated (expected: a header line)");
+            throw new IllegalArgumentException("the plan is cut off");
         }
         JsonObject json = JsonReader.object(Arrays.copyOf(document, end));
         if (json.longValue("format_version") != FORMAT_VERSION) {
-            throw new IllegalArgumentException("format_version: unexpected (expected: " + FORMAT_VERSION + ")");
+            throw new IllegalArgumentException("the plan has a format_version other than " + FORMAT_VERSION);
         }
         if (!json.string("restore_id").equals(restore.value())) {
-            throw new IllegalArgumentException("restore_id: unexpected (expected: the file's name)");
+            throw new IllegalArgumentException("the restore_id of the plan is not the name of its file");
         }
         if (json.longValue("version") <= 0) {
-            throw new IllegalArgumentException("version: too low (expected: >= 1)");
+            throw new IllegalArgumentException("the plan has a version below 1");
         }
         byte[] content = Arrays.copyOfRange(document, end + 1, document.length);
         if (!Sha256.of(content).hex().equals(json.string("sha256"))) {
-            throw new IllegalArgumentException("plan: damaged (expected: its sha256)");
+            throw new IllegalArgumentException("the plan does not match its sha256");
         }
         return new StoredPlan(restore, json.longValue("version"), content);
     }

@@ -83,7 +83,8 @@ public final class MemberRestore {
         void run() throws Exception;
     }
 
-    private void runOrFail(Staging key, Step step) throws IOException {
+    /** @param what says which step has failed, for an exception whose own message clients may not read */
+    private void runOrFail(Staging key, String what, Step step) throws IOException {
         try {
             step.run();
         } catch (FileInDoubtException e) {
@@ -97,12 +98,16 @@ public final class MemberRestore {
             fail(key, String.valueOf(e.getMessage()), e);
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            fail(key, TableException.describe(e, "the table could not be put here; the log has more"), e);
+            fail(key, TableException.explain(what, e), e);
         }
     }
 
     private void fail(Staging key, String reason, Exception e) throws IOException {
-        LOG.warn("Restore {}: table {} failed", key.restore(), key.table(), e);
+        if (e instanceof IOException || !reason.equals(e.getMessage())) {
+            LOG.warn("Restore {}: table {} failed. {}", key.restore(), key.table(), reason, e);
+        } else { // A refusal, of which the reason says all.
+            LOG.warn("Restore {}: table {} failed. {}", key.restore(), key.table(), reason);
+        }
         String error = errorPrefix + reason;
         plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.failed(error)));
     }
@@ -119,7 +124,7 @@ public final class MemberRestore {
             context.priority().restoreBegins();
             Retries.Condition alone = giveWay(plan.orElseThrow(), control);
             try (alone) {
-                runOrFail(key, () -> stage(plan.orElseThrow(), table.get(), local, control));
+                runOrFail(key, "Cannot download table " + key.table() + " to this node", () -> stage(plan.orElseThrow(), table.get(), local, control));
             } finally {
                 context.priority().restoreEnds();
             }
@@ -173,7 +178,7 @@ public final class MemberRestore {
     /** Copies the shards of a table from the manifest to a plan that lacks them. Otherwise those that are staged would count as all. */
     void addShards(RestorePlan plan, PlannedTable table) throws IOException {
         recordCommitted(plan, table); // Then the backup is not needed any more.
-        runOrFail(new Staging(plan.restore(), table.target()), () -> {
+        runOrFail(new Staging(plan.restore(), table.target()), "Cannot list the shards of table " + table.source(), () -> {
             try (BackupRepository repository = repositories.open(plan.location())) {
                 ManifestTable source = source(plan, table, repository);
                 plans.update(
@@ -217,7 +222,7 @@ public final class MemberRestore {
                 .backup(plan.backup())
                 .filter(found -> found.token().equals(plan.token()))
                 .flatMap(found -> found.table(table.source()))
-                .orElseThrow(() -> new BadManifestException("the backup is not there any more"));
+                .orElseThrow(() -> new BadManifestException("Backup " + plan.backup().clientId() + " has been deleted or replaced since the restore began. Restore another backup."));
     }
 
     /** Returns the shards of this member that are not staged, or not recorded in the plan. */
@@ -262,7 +267,7 @@ public final class MemberRestore {
             throw e;
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.warn("The host cannot tell how much space there is for a restore", e);
+            LOG.warn("The application cannot tell how much space there is. The restore goes on without that check.", e);
         }
     }
 
@@ -278,7 +283,8 @@ public final class MemberRestore {
         Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
         if (table.isPresent() && table.get().state() == TableState.STAGED) {
             if (!wasCommitted(plan.orElseThrow(), table.get())) {
-                runOrFail(key, () -> {
+                String what = "The application could not close table " + key.table() + ", or put its restored files in place and open them";
+                runOrFail(key, what, () -> {
                     RestorePlan current = plan.get();
                     if (!metadataCache.containsKey(
                             key)) { // The last process has staged the files. Lost ones leave the plan first.
@@ -327,7 +333,7 @@ public final class MemberRestore {
             throw e;
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.warn("Restore {}: table {} was not put in place; one more attempt", plan.restore(), table.target(), e);
+            LOG.warn("Restore {}: table {} was not put in place. The node tries once more.", plan.restore(), table.target(), e);
             try {
                 commit(staged);
             } catch (Exception again) {
@@ -432,7 +438,7 @@ public final class MemberRestore {
                 case FAILED, SKIPPED -> false;
             };
         } catch (Exception e) {
-            LOG.warn("The host cannot tell whether table {} exists", table.target(), e);
+            LOG.warn("The application cannot tell whether table {} exists", table.target(), e);
             return table.hasPendingSwap(self);
         }
     }

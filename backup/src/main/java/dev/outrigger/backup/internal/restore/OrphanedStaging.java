@@ -40,7 +40,7 @@ public final class OrphanedStaging {
         try {
             call.call();
         } catch (Exception e) {
-            LOG.warn("Some files of earlier restores could not be removed", e);
+            LOG.warn("Some files of earlier restores could not be removed. The node tries again at its next start.", e);
         }
     }
 

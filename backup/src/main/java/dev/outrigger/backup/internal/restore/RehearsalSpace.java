@@ -89,8 +89,7 @@ public final class RehearsalSpace {
         if (usable - needed < reserve) {
             throw new RejectedRequestException(
                     Reason.NO_SPACE,
-                    "table " + table + ": " + usable + " bytes of space here (expected: >= " + needed
-                            + " for the table, and " + reserve + " that stay free)");
+                    "There is too little space for a test restore of table " + table + ": it needs " + needed + " bytes beside a reserve of " + reserve + ", and the volume of the data directory has " + usable + " free. Free space there, or enlarge the volume.");
         }
     }
 }

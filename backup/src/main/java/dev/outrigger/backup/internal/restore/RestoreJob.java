@@ -9,6 +9,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -56,7 +57,7 @@ public final class RestoreJob {
 
     private RestorePlan plan() throws IOException {
         return plans.read(restore)
-                .orElseThrow(() -> new IOException("the plan of restore " + restore + " does not exist any more"));
+                .orElseThrow(() -> new IOException("The plan of restore " + restore + " is gone, or cannot be read. Request the restore again."));
     }
 
     /** Returns the tables that do not exist until this restore brings them back under their own names. */
@@ -126,7 +127,7 @@ public final class RestoreJob {
             }
             case FAILED -> {
                 control.log(
-                        "table " + key.table() + " failed: " + settled.error().orElse(""));
+                        Sentences.join("Table " + key.table() + " failed", settled.error().orElse("")));
                 removeStaged(key);
             }
             case STAGING, STAGED, SKIPPED -> {}
@@ -139,7 +140,7 @@ public final class RestoreJob {
             context.target().drop(restore, key.table());
         } catch (Exception e) {
             // The table is live. The next start finds the rest, because it belongs to no plan.
-            LOG.warn("Restore {}: the replaced files of table {} could not be removed", restore, key.table(), e);
+            LOG.warn("Restore {}: the replaced files of table {} could not be removed. The node tries again at its next start.", restore, key.table(), e);
         }
     }
 
@@ -160,7 +161,7 @@ public final class RestoreJob {
         try {
             member.abort(key);
         } catch (Exception e) {
-            LOG.warn("Restore {}: the staged files of table {} could not be removed", restore, key.table(), e);
+            LOG.warn("Restore {}: the staged files of table {} could not be removed. The node tries again at its next start.", restore, key.table(), e);
         }
     }
 

@@ -202,12 +202,12 @@ public record RestorePlan(
         JsonObject json = JsonReader.object(document, MAX_BYTES);
         long version = json.optionalLong("format_version").orElse(1);
         if (version > FORMAT_VERSION) {
-            throw new IllegalArgumentException("format_version: " + version + " (expected: <= " + FORMAT_VERSION + ")");
+            throw new IllegalArgumentException("the plan has the format_version " + version + " of a later version");
         }
         Optional<NodeAddress> coordinator = json.optionalString("coordinator").map(NodeAddress::new);
         List<PlannedTable> tables = json
                 .optionalObjects("tables")
-                .orElseThrow(() -> new IllegalArgumentException("tables: missing (expected: an array)"))
+                .orElseThrow(() -> new IllegalArgumentException("the plan has no tables"))
                 .stream()
                 .map(table -> coordinator.isPresent()
                         ? table(table, ids(table, "shards"), members(table))

@@ -128,12 +128,13 @@ public final class RestorePlanner {
         List<String> warnings = new ArrayList<>(removals.subList(0, Math.min(MAX_REMOVALS, removals.size())));
         if (removals.size() > MAX_REMOVALS) {
             warnings.add(removals.size()
-                    + " tables in all have what backups leave out; a dry run with table_names names it");
+                    + " tables in all have files that backups leave out, and that a restore removes."
+                + " A dry run with table_names names those of a table.");
         }
         uncheckedPieces.ifPresent(warnings::add);
         if (VerificationName.anyDamaged(repository.verifications().of(plan.backup()))) {
-            warnings.add("backup " + plan.backup().clientId()
-                    + " is listed as damaged, so some of its tables may not be restored");
+            warnings.add("Backup " + plan.backup().clientId() + " is listed as damaged, so some of its tables may not be restored."
+                + " If one fails, restore it from another backup.");
         }
         return warnings;
     }
@@ -198,7 +199,7 @@ public final class RestorePlanner {
         for (TableName name : request.renamed().keySet()) {
             if (sources.stream().noneMatch(source -> source.name().equals(name))) {
                 throw new RejectedRequestException(
-                        Reason.MALFORMED, "rename: '" + name + "' (expected: a table that is to be brought back)");
+                        Reason.MALFORMED, "rename: '" + name + "' (expected: a table of the backup that this request restores)");
             }
         }
     }
@@ -218,8 +219,7 @@ public final class RestorePlanner {
             if (busy.contains(target)) {
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
-                        "table: '" + target + "' (expected: one that is not being restored)."
-                                + " Wait for that restore, or cancel its job");
+                        "Another restore of table '" + target + "' is still running. Wait for that restore, or cancel its job.");
             }
 
             Optional<String> noTable = withBackup.filter(target::equals).map(table -> "it holds this backup");
@@ -231,7 +231,7 @@ public final class RestorePlanner {
                 requireRestorable(target);
             }
             PlannedTable planned = PlannedTable.of(source.name(), target, state, source.shardIds(), source.rawBytes());
-            tables.add(noTable.map(why -> planned.skipped("it is no table here: " + why))
+            tables.add(noTable.map(why -> planned.skipped("The directory of this name is no table on this node, and stays as it is: " + why + ". To get the data, restore the table under another name, with rename in the request."))
                     .orElse(planned));
         }
         return tables;
@@ -295,7 +295,8 @@ public final class RestorePlanner {
         try {
             repository.files().metadata(table);
         } catch (BadManifestException e) {
-            throw damaged(request, table.metadata().orElseThrow(), String.valueOf(e.getMessage()));
+            BackupFile file = table.metadata().orElseThrow();
+            throw damaged(request, file, String.valueOf(e.getMessage()), DamageText.of(request.backup(), file, e));
         } catch (FailedReadException e) {
             throw unreadable(request, List.of(table), e);
         }
@@ -311,12 +312,17 @@ public final class RestorePlanner {
         if (file.isEmpty() || !repository.isDoubt(failure, request.backup())) {
             throw failure;
         }
-        return damaged(request, file.get(), failure.reason());
+        return damaged(request, file.get(), failure.reason(), DamageText.of(request.backup(), failure));
     }
 
     private RejectedRequestException damaged(RestoreRequest request, BackupFile file, String reason) {
+        return damaged(request, file, reason, DamageText.of(request.backup(), file, reason));
+    }
+
+    /** @param reason is stored, while the client gets the message */
+    private RejectedRequestException damaged(RestoreRequest request, BackupFile file, String reason, String message) {
         context.damageListener().damaged(request.location(), request.backup(), file, reason);
-        return new RejectedRequestException(Reason.UNUSABLE, reason);
+        return new RejectedRequestException(Reason.UNUSABLE, message);
     }
 
     private List<ManifestShard> localShards(ManifestTable source, TableName target) throws Exception {

@@ -60,7 +60,8 @@ public final class RestorePlans {
         try {
             return Optional.of(RestorePlan.decode(stored.content()));
         } catch (RuntimeException e) {
-            LOG.error("The plan of restore {} is malformed; it is not changed", stored.restore(), e);
+            LOG.error("The plan of restore {} is damaged or from a later version, so that restore does not continue."
+                + " Request the restore again if a table is missing, and then delete the old plan.", stored.restore(), e);
             return Optional.empty();
         }
     }
@@ -68,7 +69,7 @@ public final class RestorePlans {
     /** Stores a new plan, so that the restore continues after a restart. */
     public void create(RestorePlan plan) throws IOException {
         if (store.write(plan.restore(), PlanStore.ABSENT, plan.encode()).isEmpty()) {
-            throw new IOException("the id of the restore is in use");
+            throw new IOException("The plan store already has a plan with the id of this new restore.");
         }
     }
 
@@ -104,7 +105,7 @@ public final class RestorePlans {
                 return Optional.of(next);
             }
         }
-        throw new IOException("the plan of restore " + restore + " was changed by others too often");
+        throw new IOException("The plan store has rejected " + MAX_ATTEMPTS + " changes of restore " + restore + " in a row. If this goes on, the application's developer must check the versions in its PlanStore.");
     }
 
     /**

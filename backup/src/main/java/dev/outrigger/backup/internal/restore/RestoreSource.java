@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -23,13 +24,16 @@ import java.nio.file.Path;
 /** Reads the backup of a restore or rehearsal, and reports each file that is damaged or in doubt. Safe for use by many threads. */
 record RestoreSource(RestoreContext context, BackupRepository repository, BackupId backup) {
 
+    private static final Log LOG = Log.of("outrigger.backup");
+
     /** Reads the metadata of a table. */
     TableMetadata metadata(ManifestTable table) throws IOException, BadManifestException {
         try {
             return repository.files().metadata(table);
         } catch (BadManifestException e) {
-            table.metadata().ifPresent(file -> report(file, String.valueOf(e.getMessage())));
-            throw e;
+            BackupFile file = table.metadata().orElseThrow(() -> e);
+            report(file, String.valueOf(e.getMessage()));
+            throw new BadManifestException(DamageText.of(backup, file, e));
         } catch (FailedReadException e) {
             throw unread(table.metadata().orElseThrow(), e);
         }
@@ -43,10 +47,8 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
         } catch (BadManifestException | CorruptArchiveException e) {
             String reason = String.valueOf(e.getMessage());
             report(shard.file(), reason);
-            String file = reason.contains(shard.file().name().value())
-                    ? ""
-                    : shard.file().name() + ": ";
-            throw new CorruptArchiveException("the backup is damaged, so use another one: " + file + reason, e);
+            LOG.warn("The file {} of backup {} cannot be restored: {}", shard.file().name(), backup, reason);
+            throw new CorruptArchiveException(DamageText.of(backup, shard.file(), reason), e);
         } catch (FailedReadException e) {
             throw unread(shard.file(), e);
         } catch (FileSystemException e) { // Each failure of the location has another type.
@@ -59,11 +61,8 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
     private static TableException unwritten(Path directory, FileSystemException failure) {
         String file = String.valueOf(failure.getFile());
         String prefix = directory + "/";
-        return new TableException(
-                "file: " + TableException.quoted(file.startsWith(prefix) ? file.substring(prefix.length()) : ".")
-                        + " cannot be written: " + TableException.reasonOf(failure)
-                        + " (expected: a data directory that works, has space, and that the process may write to)",
-                failure);
+        String what = file.startsWith(prefix) ? "the file " + TableException.quoted(file.substring(prefix.length())) : "the files";
+        return TableException.ofDisk("Cannot write " + what + " of the restored table to the data directory", failure);
     }
 
     /** Reports a file if it is in doubt, and returns what to throw. */
@@ -72,7 +71,7 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
             return failure;
         }
         report(file, failure.reason());
-        return new FileInDoubtException(failure);
+        return new FileInDoubtException(backup, failure);
     }
 
     private void report(BackupFile file, String reason) {

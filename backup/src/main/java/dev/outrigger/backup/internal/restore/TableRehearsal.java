@@ -20,6 +20,7 @@ import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,7 @@ public final class TableRehearsal {
             Interrupts.throwIfInterrupted(e);
             LOG.warn("Test restore {}: table {} could not be restored beside the live tables", id, table.name(), e);
             throw failed(
-                    TableException.describe(e, "it could not be restored beside the live tables; the log has more"));
+                    TableException.explain("It could not be written or opened beside the live tables", e));
         } finally {
             remove(table.name());
             context.priority().rehearsalEnds();
@@ -117,20 +118,23 @@ public final class TableRehearsal {
                 Optional<String> fingerprint = Optional.ofNullable(found.get(shard.id()));
                 if (!fingerprint.equals(shard.fingerprint())) {
                     LOG.warn(
-                            "Test restore {}: shard {} of table {} has the fingerprint {} (expected: {})",
+                            "Test restore {}: shard {} of table {} has the fingerprint {}, and had {} when it was backed up",
                             id,
                             shard.id(),
                             source.name(),
                             fingerprint.orElse("none"),
                             shard.fingerprint().get());
-                    throw failed("shard " + shard.id() + " does not have the content that was backed up");
+                    throw failed("The files of shard " + shard.id() + " are intact, but the application finds other content in them than at the backup."
+                + " The node's log has both fingerprints."
+                + " The application's developer must check that snapshots are complete, and that the"
+                + " fingerprint depends only on the data.");
                 }
             }
         }
     }
 
     private RejectedRequestException failed(String reason) {
-        return new RejectedRequestException(Reason.UNUSABLE, "table " + source.name() + ": " + reason);
+        return new RejectedRequestException(Reason.UNUSABLE, Sentences.join("Table " + source.name() + " has failed the test restore", reason));
     }
 
     private void remove(TableName table) {

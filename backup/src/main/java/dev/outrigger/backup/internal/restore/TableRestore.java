@@ -121,7 +121,8 @@ public final class TableRestore {
         }
         if (shards.stream().map(StagedShard::directory).distinct().count() != shards.size()) {
             throw new IllegalStateException(
-                    "two shards of table " + target + " have the same staging directory (expected: one for each)");
+                    "Two shards of table " + target + " have the same staging directory. The application's developer must make"
+                + " RestoreTarget.stage() return one for each.");
         }
         return shards;
     }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.restore;
 
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 
@@ -9,6 +10,6 @@ public final class UnknownTableStateException extends IOException {
     private static final long serialVersionUID = 1L;
 
     UnknownTableStateException(TableName table, Exception cause) {
-        super("the host cannot tell whether table " + table + " exists", cause);
+        super(TableException.explain("The application cannot tell whether table " + table + " exists", cause), cause);
     }
 }

@@ -40,7 +40,7 @@ public final class ArchiveInput implements AutoCloseable {
     public void readFully(byte[] buffer, int length) throws IOException {
         int got = decode(() -> raw.readNBytes(buffer, 0, length));
         if (got < length) {
-            throw new CorruptArchiveException("tar: cut short within an entry (expected: as many bytes as it says)");
+            throw new CorruptArchiveException("the archive is cut short within an entry");
         }
     }
 
@@ -49,7 +49,7 @@ public final class ArchiveInput implements AutoCloseable {
         int got = decode(() -> raw.read(buffer, 0, buffer.length));
         for (int i = 0; i < got; i++) {
             if (buffer[i] != 0) {
-                throw new CorruptArchiveException("tar: something follows its end (expected: nothing)");
+                throw new CorruptArchiveException("the archive has data after its end");
             }
         }
         return got > 0;
@@ -63,12 +63,12 @@ public final class ArchiveInput implements AutoCloseable {
     /** Compares the lengths and the hash with the expected ones. Called at the end. */
     public void verify() throws CorruptArchiveException {
         stored.verify();
-        require("archive raw bytes", raw.bytes(), expectedRawBytes);
+        require("unpacked length", raw.bytes(), expectedRawBytes);
     }
 
     static void require(String what, Object found, Object expected) throws CorruptArchiveException {
         if (!found.equals(expected)) {
-            throw new CorruptArchiveException(what + ": " + found + " (expected: " + expected + ")");
+            throw new CorruptArchiveException("the archive has the " + what + " " + found + " instead of " + expected);
         }
     }
 
@@ -79,7 +79,7 @@ public final class ArchiveInput implements AutoCloseable {
             throw e;
         } catch (IOException | RuntimeException e) {
             stored.rethrowFailure();
-            throw new CorruptArchiveException("archive: malformed or cut short (expected: a tar in zstd)", e);
+            throw new CorruptArchiveException("the archive is malformed or cut short", e);
         }
     }
 

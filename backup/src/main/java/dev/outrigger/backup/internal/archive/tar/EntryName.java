@@ -19,34 +19,34 @@ public record EntryName(String value) implements Comparable<EntryName> {
     public EntryName {
         String fault = violatedRule(value);
         if (!fault.isEmpty()) {
-            throw new IllegalArgumentException("path: " + quoted(value) + " (expected: " + fault + ")");
+            throw new IllegalArgumentException("the path " + quoted(value) + " " + fault);
         }
     }
 
-    /** Returns the rule that a name breaks; empty if the name is valid. */
+    /** Returns what is wrong with a name; empty if the name is valid. */
     private static String violatedRule(String value) {
         if (!isAscii(value) && !UTF_8.newEncoder().canEncode(value)) {
-            return "well-formed characters";
+            return "has malformed characters";
         }
         if (bytes(value) > MAX_BYTES) {
-            return "<= " + MAX_BYTES + " bytes";
+            return "is longer than " + MAX_BYTES + " bytes";
         }
         if (value.startsWith("/")) {
-            return "a relative path";
+            return "is absolute";
         }
         if (value.chars().anyMatch(c -> c == '\\' || Character.isISOControl(c))) {
-            return "no backslash, no control character";
+            return "has a backslash or a control character";
         }
         for (int begin = 0; begin <= value.length(); ) {
             int slash = value.indexOf('/', begin);
             int end = slash < 0 ? value.length() : slash;
             int length = end - begin;
             if (length == 0 || (length <= 2 && value.startsWith("..".substring(0, length), begin))) {
-                return "names with / between them, none of them '.' or '..'";
+                return "has a part that is empty, '.' or '..'";
             }
             if (length > MAX_SEGMENT_BYTES / MAX_CHARACTER_BYTES
                     && bytes(value.substring(begin, end)) > MAX_SEGMENT_BYTES) {
-                return "names of <= " + MAX_SEGMENT_BYTES + " bytes";
+                return "has a part longer than " + MAX_SEGMENT_BYTES + " bytes";
             }
             begin = end + 1;
         }

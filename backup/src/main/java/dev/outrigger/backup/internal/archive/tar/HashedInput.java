@@ -30,7 +30,7 @@ final class HashedInput extends BlockInputStream {
         if (got > 0) {
             bytes += got;
             if (bytes > maxBytes) {
-                throw new CorruptArchiveException("archive: more bytes (expected: " + maxBytes + ")");
+                throw new CorruptArchiveException("the archive has more bytes than the recorded " + maxBytes);
             }
             sha256.update(buffer, offset, got);
         }

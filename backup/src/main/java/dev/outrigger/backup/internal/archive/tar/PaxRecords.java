@@ -48,16 +48,16 @@ final class PaxRecords {
 
     private void checkKey(String key, boolean absolute) throws CorruptArchiveException {
         if (!keys.add(key)) {
-            throw new CorruptArchiveException("tar: a PAX header that says a thing twice (expected: once)");
+            throw new CorruptArchiveException("the archive has a PAX header that says a thing twice");
         }
         if (key.startsWith("GNU.sparse.")) {
-            throw new CorruptArchiveException("tar: a sparse file (expected: files as they are)");
+            throw new CorruptArchiveException("the archive has a sparse file");
         }
         if (key.equals("linkpath")) {
-            throw new CorruptArchiveException("tar: a link (expected: files)");
+            throw new CorruptArchiveException("the archive has a link");
         }
         if (key.equals("path") && absolute) {
-            throw new CorruptArchiveException("tar: an absolute name (expected: a relative path)");
+            throw new CorruptArchiveException("the archive has an absolute name");
         }
     }
 
@@ -82,6 +82,6 @@ final class PaxRecords {
     }
 
     private static CorruptArchiveException malformed() {
-        return new CorruptArchiveException("tar: a malformed PAX header (expected: records of length, key and value)");
+        return new CorruptArchiveException("the archive has a malformed PAX header");
     }
 }

@@ -22,7 +22,7 @@ final class RawInput extends BlockInputStream {
         int got = in.read(target, offset, length);
         bytes += Math.max(0, got);
         if (bytes > maxBytes) {
-            throw new CorruptArchiveException("archive: more raw bytes (expected: " + maxBytes + ")");
+            throw new CorruptArchiveException("the archive unpacks to more bytes than the recorded " + maxBytes);
         }
         return got;
     }

@@ -32,7 +32,7 @@ public final class StoredInput extends CompressedInput {
 
     @Override
     public void verify() throws CorruptArchiveException {
-        ArchiveInput.require("archive bytes", stored.bytes(), bytes);
-        ArchiveInput.require("archive sha256", stored.sha256(), sha256);
+        ArchiveInput.require("length", stored.bytes(), bytes);
+        ArchiveInput.require("sha256", stored.sha256(), sha256);
     }
 }

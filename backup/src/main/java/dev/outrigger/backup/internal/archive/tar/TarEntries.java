@@ -56,7 +56,7 @@ final class TarEntries {
         long length = header.textBytes();
         if (length > MAX_TEXT_BYTES) {
             throw new CorruptArchiveException(
-                    "tar: a header of " + length + " bytes (expected: <= " + MAX_TEXT_BYTES + ")");
+                    "the archive has a tar header of " + length + " bytes, more than the limit of " + MAX_TEXT_BYTES);
         }
         int blocks = (int) ((length + TarHeader.BYTES - 1) / TarHeader.BYTES);
         byte[] text = readExactly(blocks * TarHeader.BYTES);
@@ -74,18 +74,18 @@ final class TarEntries {
         if (kind == TarHeader.Kind.PAX) {
             PaxRecords.check(text, 0, length);
         } else if (length == 0 || text[0] == '/') {
-            throw new CorruptArchiveException("tar: an absolute name, or none (expected: a relative path)");
+            throw new CorruptArchiveException("the archive has an absolute name, or an empty one");
         }
     }
 
     private static void requireEntry(TarHeader header) throws CorruptArchiveException {
         if (header.isEmpty()) {
-            throw new CorruptArchiveException("tar: a header about nothing (expected: an entry behind it)");
+            throw new CorruptArchiveException("the archive has a tar header about nothing");
         }
         switch (header.kind()) {
             case FILE, DIRECTORY -> {}
             case PAX, LONG_NAME ->
-                throw new CorruptArchiveException("tar: several headers for one entry (expected: one)");
+                throw new CorruptArchiveException("the archive has several headers for one entry");
         }
     }
 
@@ -94,7 +94,7 @@ final class TarEntries {
                 new TarArchiveInputStream(new ByteArrayInputStream(headers), TarHeader.BYTES, UTF_8.name())) {
             TarArchiveEntry entry = tar.getNextEntry();
             if (entry == null) {
-                throw new CorruptArchiveException("tar: a header without an entry (expected: one)");
+                throw new CorruptArchiveException("the archive has a tar header without an entry");
             }
             return new TarEntry(entry.getName(), entry.isDirectory(), entry.getSize());
         }
@@ -103,7 +103,7 @@ final class TarEntries {
     private byte[] readExactly(int length) throws IOException {
         byte[] bytes = raw.readNBytes(length);
         if (bytes.length < length) {
-            throw new CorruptArchiveException("tar: cut short (expected: blocks of zeros at its end)");
+            throw new CorruptArchiveException("the archive is cut short before the end of its tar");
         }
         return bytes;
     }

@@ -76,7 +76,7 @@ public final class TarHeader {
      */
     Kind kind() throws CorruptArchiveException {
         if (octal(CHECKSUM_OFFSET, CHECKSUM_LENGTH) != checksum()) {
-            throw new CorruptArchiveException("tar: a damaged header (expected: its checksum)");
+            throw new CorruptArchiveException("the archive has a damaged header");
         }
         return switch (block[TYPE_OFFSET]) {
             case '0', 0 -> Kind.FILE;
@@ -177,6 +177,6 @@ public final class TarHeader {
 
     private static CorruptArchiveException unsupported(String what) {
         return new CorruptArchiveException(
-                "tar: " + what + " (expected: files, and the directories that lead to them)");
+                "the archive has " + what);
     }
 }

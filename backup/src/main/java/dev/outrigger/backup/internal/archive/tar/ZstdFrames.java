@@ -68,7 +68,7 @@ final class ZstdFrames {
      */
     void end() throws CorruptArchiveException {
         if (stage != Stage.DESCRIPTOR || fieldLength > 0 || bytesToSkip > 0) {
-            throw new CorruptArchiveException("zstd: cut short (expected: a frame to its end)");
+            throw new CorruptArchiveException("the archive is cut short within a zstd frame");
         }
     }
 
@@ -82,17 +82,17 @@ final class ZstdFrames {
 
     private void readDescriptor() throws CorruptArchiveException {
         if (number(4) != Integer.toUnsignedLong(MAGIC)) {
-            throw new CorruptArchiveException("zstd: another format (expected: a frame of zstd)");
+            throw new CorruptArchiveException("the archive has data that is not in the zstd format");
         }
         int descriptor = fieldBytes[4];
         if ((descriptor & RESERVED) != 0) {
-            throw new CorruptArchiveException("zstd: a frame of another kind (expected: RFC 8878)");
+            throw new CorruptArchiveException("the archive has a zstd frame of an unknown kind");
         }
         if ((descriptor & CHECKSUM) == 0) {
-            throw new CorruptArchiveException("zstd: a frame without checksum (expected: one with it)");
+            throw new CorruptArchiveException("the archive has a zstd frame without checksum");
         }
         if ((descriptor & DICTIONARY) != 0) {
-            throw new CorruptArchiveException("zstd: a frame that needs a dictionary (expected: none)");
+            throw new CorruptArchiveException("the archive has a zstd frame that needs a dictionary");
         }
         // The descriptor is kept in an element that the other fields of the header do not use.
         fieldBytes[fieldBytes.length - 1] = (byte) descriptor;
@@ -115,8 +115,7 @@ final class ZstdFrames {
     private void readHeader() throws CorruptArchiveException {
         long window = isSingleSegment() ? contentSize() : window(fieldBytes[0] & 0xff);
         if (window < 0 || window > MAX_WINDOW_BYTES) {
-            throw new CorruptArchiveException("zstd: a window of " + Long.toUnsignedString(window)
-                    + " bytes (expected: <= " + MAX_WINDOW_BYTES + ")");
+            throw new CorruptArchiveException("the archive has a zstd window of " + Long.toUnsignedString(window) + " bytes, more than the limit of " + MAX_WINDOW_BYTES);
         }
         stage = Stage.BLOCK;
         expectedFieldLength = BLOCK_HEADER_BYTES;

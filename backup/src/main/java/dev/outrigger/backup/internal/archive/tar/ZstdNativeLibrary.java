@@ -23,9 +23,9 @@ public final class ZstdNativeLibrary {
             } catch (LinkageError again) {
                 again.addSuppressed(e);
                 throw new UnsupportedLibraryException(
-                        "com.github.luben:zstd-jni: its native library cannot be loaded (expected: one for "
-                                + System.getProperty("os.name") + " on " + System.getProperty("os.arch")
-                                + " in its jar, and a java.io.tmpdir or state directory that can be written and is not mounted noexec)",
+                        "Cannot load the native library of com.github.luben:zstd-jni, which compresses backups."
+                + " Make java.io.tmpdir or the state directory writable, on a volume that is not mounted noexec."
+                + " If one is, check that the jar has the library for " + System.getProperty("os.name") + " on " + System.getProperty("os.arch") + ".",
                         again);
             }
         }
