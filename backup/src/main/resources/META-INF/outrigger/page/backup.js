@@ -131,7 +131,7 @@ function tables({ tables: all, series }, key) {
                 h('tr', {},
                     h('th', { scope: 'row' }, table.name),
                     table.error
-                        ? h('td', { colspan: 3 }, h('p', { class: 'word bad' }, `failed: ${table.error}`))
+                        ? h('td', { colspan: 3 }, h('p', { class: 'word bad' }, `Failed. ${table.error}`))
                         : [
                                 table.shards.length.toLocaleString('en'),
                                 [bytes(storedBytes(table)), series && [h('br', {}), h('small', {}, `${bytes(addedBytes(table))} added`)]],

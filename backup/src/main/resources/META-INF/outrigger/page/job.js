@@ -4,7 +4,7 @@ import { ADMIN, get, send } from './api.js';
 import { link, properties, sizes } from './catalog.js';
 import { h } from './dom.js';
 import { NOT_DECRYPTED } from './keys.js';
-import { ago, bytes, count, dateTime, duration } from './text.js';
+import { ago, bytes, count, dateTime, duration, sentence } from './text.js';
 
 /** @typedef {import('./catalog.js').State} State */
 /** @typedef {{ id: string, state: string, table?: string | null, last_error: string | null }} Part */
@@ -190,7 +190,7 @@ export function render(state) {
             Size: job.result?.series && sizes(/** @type {import('./catalog.js').Backup} */ (job.result)),
             Error: job.last_error,
             Tables: results(job),
-            Warnings: job.result?.warnings?.join('. '),
+            Warnings: job.result?.warnings?.map(sentence).join(' '),
             Parts: job.parts && parts(job),
         }),
         !ended && progress(job.progress),

@@ -5,7 +5,7 @@ import { identity, isAfterLoss, isSuggested, isOwn, path, properties, size, some
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { follow, withDuration } from './job.js';
-import { bytes, count, dateTime, duration } from './text.js';
+import { bytes, count, dateTime, duration, sentence } from './text.js';
 
 /** @typedef {import('./catalog.js').Backup} Backup */
 /** @typedef {import('./catalog.js').State} State */
@@ -145,7 +145,7 @@ async function effects(backup, tables, answer) {
         warnings?.map(sentence).join(' '),
         replaced.length && `This replaces the data of ${some(replaced, 5)} with the backup from ${time}. Everything written to ${replaced.length === 1 ? 'this table' : 'these tables'} since then will be lost.`,
         added(answer).length && `This brings back ${some(added(answer), 5)} as of ${time}.`,
-        left.length && `It leaves out ${some(left.map(table => table.name))}${left[0].error ? `: ${left[0].error}` : ''}.`,
+        left.length && `It leaves out ${some(left.map(table => table.name))}.${left[0].error ? ` ${sentence(left[0].error)}` : ''}`,
         others && `${count(others, 'table')} of the backup ${others === 1 ? 'is' : 'are'} not restored.`,
         `The node reads ${download == null ? size(backup) : bytes(download)}${seconds == null ? '.' : `, which takes about ${duration(seconds)}.`}`,
         usable != null && `The disk has ${bytes(usable)} free.`,

@@ -5,7 +5,7 @@ import { address, isBeforeRestore, isOwn, isSame, link, may, provenAt, size, siz
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { isOnlyChecked, missingKey } from './keys.js';
-import { ago, count, dateAndMinute, until } from './text.js';
+import { ago, count, dateAndMinute, sentence, until } from './text.js';
 
 /** @typedef {import('./catalog.js').Backup} Backup */
 /** @typedef {import('./catalog.js').Catalog} Catalog */
@@ -21,7 +21,7 @@ const ALL = '#/backups';
 export const restoreWarnings = ({ health }) =>
     Object.values(health?.checks ?? {})
         .flatMap(check => check.details?.restore_warnings ?? [])
-        .map(warning => h('p', { class: 'note restore-warning' }, h('b', {}, 'The latest backup warns: '), `${warning}.`));
+        .map(warning => h('p', { class: 'note restore-warning' }, h('b', {}, 'The latest backup warns: '), sentence(warning)));
 
 /**
  * Returns the replacement notice, if there is one. Only backups of the node's own writer are a problem too, because a new node may share its location with others.
@@ -82,7 +82,7 @@ export const facts = ({ backups: catalog }) =>
 function whyUnknown({ locations, locations_below: below = [], locations_below_complete: isComplete = true }) {
     const failing = locations.filter(location => location.error);
     const more = (/** @type {unknown[]} */ all) => (all.length > 1 ? ` and ${count(all.length - 1, 'more location')}` : '');
-    return (failing.length > 0 ? `${failing[0].location}${more(failing)} cannot be read: ${failing[0].error}. ` : '')
+    return (failing.length > 0 ? `${failing[0].location}${more(failing)} cannot be read. ${sentence(failing[0].error ?? '')} ` : '')
         + (below.length > 0 ? `There are backups at ${below[0]}${more(below)}, which this page does not list. ` : '')
         + (isComplete ? '' : 'Some subdirectories were not searched for backups. ');
 }

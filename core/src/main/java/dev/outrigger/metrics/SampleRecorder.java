@@ -214,6 +214,7 @@ final class SampleRecorder implements SampleWriter {
     }
 
     private static IllegalStateException tooMany() {
-        return new IllegalStateException("more than " + MAX_SAMPLES + " samples: the others are left out");
+        return new IllegalStateException(
+                "The metric has more than " + MAX_SAMPLES + " samples, and the others are left out. Give it fewer series.");
     }
 }

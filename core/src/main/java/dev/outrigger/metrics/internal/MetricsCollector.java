@@ -15,6 +15,7 @@ import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.SampleLoss;
+import dev.outrigger.metrics.internal.model.UnservableException;
 import dev.outrigger.metrics.internal.repair.FamilyMerger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,16 +130,17 @@ public final class MetricsCollector {
                     family.metadata().base() + Metadata.suffixOf(family.type()).text();
             String origin = family.content().origin();
             if (origin.isEmpty()) {
-                String message = "metric name: '" + name + "' (expected: not used before)";
-                return FailedFamily.unnamed(new IllegalArgumentException(message));
+                String message = "An earlier metric already uses this name. Rename one of them, or register it only once.";
+                return new FailedFamily(name, new UnservableException(message));
             }
             String message = "Another source serves the metric " + name + ". Give the rule another name.";
-            return new FailedFamily(origin + " (" + name + ")", new SampleLoss(message));
+            return new FailedFamily(origin, new SampleLoss(name, message));
         }
 
         private void lose(String source, FailedFamily failed) {
-            Stage part = failed.cause() instanceof SampleLoss ? Stage.SAMPLES : Stage.FAMILY;
-            Failure failure = new Failure(failed.name().isEmpty() ? Stage.COLLECT : part, source, failed.name());
+            Failure failure = failed.cause() instanceof SampleLoss loss
+                    ? new Failure(Stage.SAMPLES, source, failed.name(), loss.kind())
+                    : new Failure(failed.name().isEmpty() ? Stage.COLLECT : Stage.FAMILY, source, failed.name());
             lost.add(failure);
             errors.recordFailure(failure, failed.cause());
         }

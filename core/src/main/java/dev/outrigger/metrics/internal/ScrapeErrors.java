@@ -80,7 +80,7 @@ final class ScrapeErrors {
                     .with("source", failure.source())
                     .with("subject", failure.subject())
                     .cause(cause)
-                    .log(failure.name() + ": " + failure.stage().message + (memory ? OUT_OF_MEMORY : ""));
+                    .log(failure.name() + ": " + failure.stage().message + (memory ? OUT_OF_MEMORY : "") + ".");
         }
     }
 
@@ -113,10 +113,10 @@ final class ScrapeErrors {
 
     /** Where a source failed. */
     enum Stage {
-        COLLECT("metrics source failed: its families are missing from the scrape"),
-        FAMILY("metric family left out of the scrape"),
-        SAMPLES("samples left out of the scrape"),
-        RENDER("metric family incomplete");
+        COLLECT("This metrics source failed, so its metrics are missing from the scrape"),
+        FAMILY("These metrics are left out of the scrape"),
+        SAMPLES("Some samples are left out of the scrape"),
+        RENDER("This metric is incomplete in the scrape");
 
         private final String message;
 
@@ -129,8 +129,13 @@ final class ScrapeErrors {
      * Identifies an error.
      *
      * @param subject the family; empty for the whole source
+     * @param kind tells the errors of one subject apart; not shown, since the cause says it
      */
-    record Failure(Stage stage, String source, String subject) {
+    record Failure(Stage stage, String source, String subject, String kind) {
+
+        Failure(Stage stage, String source, String subject) {
+            this(stage, source, subject, "");
+        }
 
         private String name() {
             return subject.isEmpty() ? source : source + " " + subject;

@@ -36,10 +36,9 @@ record AcceptedFormat(String accept, String acceptEncoding, ExpositionFormat for
             }
         } catch (RuntimeException | LinkageError e) {
             throw new UnsupportedLibraryException(
-                    "the metrics feature protobuf needs io.prometheus:prometheus-metrics-exposition-formats "
+                    "The metrics feature protobuf needs io.prometheus:prometheus-metrics-exposition-formats "
                             + (utf8 ? "1.4 (with utf8-names)" : "1.3.10")
-                            + " or newer, in the version of the other jars of client_java: add it, or disable the feature ("
-                            + e + ")",
+                            + " or newer, in the version of the other jars of client_java. Add it, or disable the feature.",
                     e);
         }
     }

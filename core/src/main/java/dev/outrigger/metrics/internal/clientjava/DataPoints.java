@@ -62,7 +62,7 @@ record DataPoints(
             LOG.warn("The histogram " + family.name()
                     + " has only native buckets, which a scrape as text loses, so it has no quantiles."
                     + " Enable MetricsFeature.PROTOBUF (the setting metrics-features=protobuf) and native histograms in Prometheus,"
-                    + " or give the histogram classic buckets");
+                    + " or give the histogram classic buckets.");
         }
     }
 

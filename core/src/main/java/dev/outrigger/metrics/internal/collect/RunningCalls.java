@@ -88,7 +88,8 @@ final class RunningCalls {
         synchronized Throwable timeout() {
             if (timeout == null) {
                 timeout = new TimeoutException(
-                        "no answer within the timeout of a scrape; it is not called again before it returns from here");
+                        "The host gave no answer within the timeout of a scrape, and is not asked again until this call"
+                                + " returns. The stack shows what it waits for. If it is only slow, raise scrape_timeout.");
                 timeout.setStackTrace(thread.getStackTrace());
             }
             return timeout;

@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal.collect;
 
+import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.metrics.internal.collect.CollectionRun.Outcome;
 import dev.outrigger.metrics.internal.collect.RunningCalls.Running;
 import dev.outrigger.metrics.internal.model.Collected;
@@ -306,14 +307,15 @@ final class SourceRun<T> {
             return () -> failure;
         }
         String reason = waitsForOthers(node)
-                ? "not called, since too many similar calls have not returned; the log has their stacks"
-                : "not called, since the calls before it took the whole timeout of the scrape;"
-                        + " serve fewer metrics, or raise scrape_timeout";
+                ? "They were not read, because too many similar calls have not returned. Earlier warnings show what"
+                        + " those wait for."
+                : "They were not read, because other metrics took the whole timeout of the scrape."
+                        + " Serve fewer metrics, or raise scrape_timeout.";
         return () -> new NotCalledException(reason);
     }
 
     /** Has no stack, which would not show the cause. */
-    private static final class NotCalledException extends TimeoutException {
+    private static final class NotCalledException extends TimeoutException implements ExpectedFailure {
 
         private static final long serialVersionUID = 1;
 

@@ -219,7 +219,8 @@ public final class JmxBean {
             }
             return all != null && all.size() == values.size()
                     ? null
-                    : new IllegalStateException("getAttributes: null or other objects (expected: a list of Attribute)");
+                    : new IllegalStateException(
+                            "The MBean's getAttributes returns no list of Attribute objects. Exclude the MBean.");
         } catch (InstanceNotFoundException e) {
             throw e;
         } catch (JMException | RuntimeException e) {

@@ -5,6 +5,7 @@ import dev.outrigger.metrics.internal.collect.SourceCalls;
 import dev.outrigger.metrics.internal.jmx.JmxBean.Numbers;
 import dev.outrigger.metrics.internal.model.Collected;
 import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.metrics.internal.model.UnservableException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -70,8 +71,9 @@ public final class JmxCalls extends SourceCalls<Numbers> {
             JmxBean same = first.putIfAbsent(bean.identity(), bean);
             if (same != null) {
                 String message =
-                        "its metrics would have the names and labels of '" + same.name() + "', which is served";
-                others.add(bean.failed(new IllegalArgumentException(message)));
+                        "They would have the names and labels of the MBean '" + same.name()
+                        + "', which is served. Exclude one of the two MBeans.";
+                others.add(bean.failed(new UnservableException(message)));
             }
         }
         beans = first.values().stream().map(bean -> new BeanCall(bean, server)).toList();

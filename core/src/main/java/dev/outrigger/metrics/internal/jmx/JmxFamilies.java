@@ -6,6 +6,7 @@ import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
+import dev.outrigger.metrics.internal.model.UnservableException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,7 +51,8 @@ public final class JmxFamilies {
         String series = sample.family.name() + sample.series.labels();
         return new FailedFamily(
                 name,
-                new IllegalArgumentException("series: " + series + " (expected: from one MBean and one row only)"));
+                new UnservableException("Several MBeans or rows give the series " + series
+                        + ", and only the first is served. Exclude the others, or write a rule with labels that differ."));
     }
 
     /** Returns the families sorted by name, and then a {@link FailedFamily} for each loss. The caller may change the list. */

@@ -3,6 +3,7 @@ package dev.outrigger.metrics.internal.jmx;
 import dev.outrigger.metrics.internal.jmx.JmxFamilies.Sample;
 import dev.outrigger.metrics.internal.jmx.JmxNames.Row;
 import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.UnservableException;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -119,8 +120,7 @@ final class JmxValues {
     @SuppressWarnings("ReferenceEquality") // equals() of a value that contains itself does not end.
     private void descend(String path, Row row, Object value) {
         if (outer.size() == MAX_DEPTH || outer.stream().anyMatch(each -> each == value)) {
-            throw new IllegalArgumentException(
-                    "value: contains itself, or is too deep (expected: <= " + MAX_DEPTH + " levels)");
+            throw tooDeep();
         }
         outer.add(value);
         try {
@@ -198,10 +198,19 @@ final class JmxValues {
         }
     }
 
+    static UnservableException tooDeep() {
+        return new UnservableException(
+                "The value contains itself, or has more than " + MAX_DEPTH + " levels. Exclude the attribute.");
+    }
+
+    static UnservableException tooLarge() {
+        return new UnservableException("The value has more than " + MAX_PARTS
+                + " rows, elements and items, and the rest is not read. Exclude the attribute.");
+    }
+
     private boolean takePart() {
         if (partsLeft-- == 0) {
-            leaveOut(new IllegalArgumentException(
-                    "value: too large (expected: <= " + MAX_PARTS + " rows, elements and items)"));
+            leaveOut(tooLarge());
         }
         return partsLeft >= 0;
     }

@@ -41,7 +41,7 @@ abstract class LeafWalk {
                 node.forgetRows();
                 value(node, value);
             } else if (depth == JmxValues.MAX_DEPTH) {
-                throw new IllegalArgumentException("value: too deep (expected: <= " + depth + " levels)");
+                throw JmxValues.tooDeep();
             } else {
                 convert(node, value, depth + 1);
             }
@@ -149,8 +149,7 @@ abstract class LeafWalk {
 
     private boolean takePart(LeafNode node) {
         if (partsLeft-- == 0) {
-            String message = "value: too large (expected: <= " + JmxValues.MAX_PARTS + " rows and items)";
-            fault(node.leaf, new IllegalArgumentException(message));
+            fault(node.leaf, JmxValues.tooLarge());
         }
         return partsLeft >= 0;
     }

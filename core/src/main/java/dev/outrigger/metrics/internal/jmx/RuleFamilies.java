@@ -139,12 +139,11 @@ final class RuleFamilies {
     private static FailedFamily failure(List<Loss> losses) {
         Lost lost = losses.get(0).lost();
         int end = (lost.cause() + " ").indexOf(". ");
-        String subject = lost.rule().origin() + " ("
-                + (end < 0 ? lost.cause() : lost.cause().substring(0, end)) + ")";
+        String kind = end < 0 ? lost.cause() : lost.cause().substring(0, end);
         String leaf = losses.get(0).leaf().text(false);
         String samples = losses.size() == 1
                 ? "The sample of " + leaf + " is lost. "
                 : losses.size() + " samples are lost, such as that of " + leaf + ". ";
-        return new FailedFamily(subject, new SampleLoss(samples + lost.cause()));
+        return new FailedFamily(lost.rule().origin(), new SampleLoss(kind, samples + lost.cause()));
     }
 }

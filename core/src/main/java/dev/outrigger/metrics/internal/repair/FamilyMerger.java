@@ -8,6 +8,7 @@ import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
+import dev.outrigger.metrics.internal.model.UnservableException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -136,9 +137,9 @@ public final class FamilyMerger {
         }
 
         FailedFamily repeatedIn(String family) {
-            String message = "several collectors have the series " + labels
-                    + ": the first is served. Give them labels that differ";
-            return new FailedFamily(family, new IllegalArgumentException(message));
+            String message = "Several collectors have the series " + labels
+                    + ", and only the first is served. Give them labels that differ.";
+            return new FailedFamily(family, new UnservableException(message));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.SuffixSet;
+import dev.outrigger.metrics.internal.model.UnservableException;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -54,8 +55,8 @@ final class OpenMetricsCheck {
             return Optional.empty();
         }
         if (check.losesSamples) {
-            losses.accept(new IllegalArgumentException(check.leftOut.cardinality()
-                    + " samples left out (expected: counts that are whole, not negative, and numbers)"));
+            losses.accept(new UnservableException("OpenMetrics allows no count that is negative, fractional or NaN, so "
+                    + check.leftOut.cardinality() + " of its samples are left out. Correct the values in the host."));
         }
         boolean valid = check.leftOut.isEmpty() && check.corrected.isEmpty();
         return Optional.of((valid ? family : check.applyTo(family)).select(wanted));

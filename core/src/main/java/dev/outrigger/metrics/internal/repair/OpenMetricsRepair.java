@@ -8,6 +8,7 @@ import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.SuffixSet;
+import dev.outrigger.metrics.internal.model.UnservableException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -82,7 +83,8 @@ public final class OpenMetricsRepair {
             if (free && otherNames.add(name)) {
                 parts.add(1, family.part(name, MetricType.UNKNOWN));
             } else {
-                losses.accept(new IllegalArgumentException("sample name: '" + name + "' (expected: not used before)"));
+                losses.accept(new UnservableException(
+                        "Another metric already uses the name of its samples " + name + ". Rename one of them."));
             }
         }
         return parts;

@@ -36,7 +36,7 @@ export async function request(path, options = {}, seconds = 90) {
     try {
         return await fetch(new URL(inEffect(options.method ?? 'GET', path), ROOT), { ...options, headers, signal: AbortSignal.timeout(seconds * 1000) });
     } catch {
-        throw new ApiError(0, 'This node does not answer');
+        throw new ApiError(0, 'This node does not answer. Check that it is running, and that this browser can reach it.');
     }
 }
 
@@ -45,7 +45,7 @@ export async function read(response) {
     if (response.status === 204) {
         return {};
     }
-    const body = await response.json().catch(() => ({ error: `Unexpected answer: ${response.status}` }));
+    const body = await response.json().catch(() => ({ error: `The answer has the status ${response.status}, and is not from the node. Check any proxy in front of it.` }));
     if (typeof body.error === 'string') {
         throw new ApiError(response.status, body.error);
     }

@@ -50,3 +50,10 @@ export function bytes(count) {
 
 /** Returns "1 shard" or "4 shards". */
 export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
+
+/**
+ * Returns a message of the node with a period at its end, unless it has an end. Those of the host and of older versions may have none.
+ *
+ * @type {(message: string) => string}
+ */
+export const sentence = message => (/[.!?]$/.test(message) ? message : `${message}.`);

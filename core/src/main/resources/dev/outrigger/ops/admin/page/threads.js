@@ -60,6 +60,6 @@ async function record() {
         URL.revokeObjectURL(url);
         tell(false, 'Saved as recording.jfr');
     } catch (error) {
-        tell(false, `Not recorded: ${error.message}`);
+        tell(false, `Nothing was recorded. ${error.message}`);
     }
 }

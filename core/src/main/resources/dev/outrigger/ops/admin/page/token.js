@@ -4,8 +4,8 @@ import { token } from './api.js';
 import { h } from './dom.js';
 
 const EXPLANATIONS = {
-    401: 'The node does not know this token.',
-    403: 'This token is valid, but has no read permission.',
+    401: 'The node does not know this token. Check it for typing errors, and that it is a token of this node.',
+    403: 'This token is valid, but has no read permission. Enter one that may read.',
 };
 
 /** Tells whether the node has refused to tell details. It is not asked again before there is another token. */

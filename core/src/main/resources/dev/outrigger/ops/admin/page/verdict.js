@@ -32,7 +32,7 @@ export function word(health) {
 /** Returns colour, word and reason of the verdict on top of the page. */
 export function verdict({ status, ready }) {
     if (!status && !ready) {
-        return { tone: 'bad', title: 'No answer', reason: 'This node does not answer. The page keeps trying.' };
+        return { tone: 'bad', title: 'No answer', reason: 'This node does not answer. Check that it is running, and that this browser can reach it. The page keeps trying.' };
     }
     if (status) {
         const notReady = status.maintenance && status.health === 'healthy' ? MAINTENANCE : NOT_READY;

@@ -129,7 +129,7 @@ public record Options(
             throw new IllegalArgumentException("--node: '" + node.get() + "' (expected: one of --cluster)");
         }
         if (join && node.isEmpty()) {
-            throw new IllegalArgumentException("--join: nobody is to (expected: --node too)");
+            throw new IllegalArgumentException("--join needs --node, which names the node that joins.");
         }
         if (drainDelay.isNegative()) {
             throw new IllegalArgumentException("drain: " + drainDelay + " (expected: >= 0)");

@@ -13,6 +13,7 @@ import dev.outrigger.secrets.SecretValue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -93,6 +94,9 @@ public record PeerOptions(Optional<Path> tokenFile, Optional<Path> authorities) 
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("--peer-ca: " + file + " (expected: certificates in PEM)", e);
+        } catch (FileSystemException e) {
+            throw new IOException(
+                    "Cannot read " + file + ". Check the path in --peer-ca, and the permissions of the file.", e);
         }
     }
 }

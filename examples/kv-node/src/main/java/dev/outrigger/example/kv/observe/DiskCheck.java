@@ -18,7 +18,7 @@ public final class DiskCheck implements HealthCheck {
     public static final CheckOptions OPTIONS =
             CheckOptions.readiness().interval(Duration.ofSeconds(2)).timeout(Duration.ofSeconds(3));
 
-    static final String ACTION = "Free space on the disk of the data directory. If it has space, repair the disk";
+    static final String ACTION = "Free space on the disk of the data directory, or enlarge it.";
 
     private static final long MIN_USABLE_BYTES = 64L << 20;
 
@@ -36,7 +36,7 @@ public final class DiskCheck implements HealthCheck {
     @Override
     public HealthResult check() throws IOException {
         if (Files.notExists(directory.path())) {
-            return HealthResult.unhealthy("the data directory is gone, and all tables with it")
+            return HealthResult.unhealthy("The data directory is gone, and all tables with it.")
                     .withAction(actionIfGone)
                     .withDetail("path", directory.path().toString());
         }
@@ -51,11 +51,14 @@ public final class DiskCheck implements HealthCheck {
         try {
             directory.probeWrite();
         } catch (IOException e) {
-            return HealthResult.unhealthy("the data directory cannot be written: " + e.getMessage())
+            if (!isNearlyFull(space)) {
+                return HealthResult.unhealthy("The data directory cannot be written: " + DataDirectory.explain(e));
+            }
+            return HealthResult.unhealthy("The data directory cannot be written, because its disk is full.")
                     .withAction(ACTION);
         }
         return isNearlyFull(space)
-                ? HealthResult.unhealthy("the disk is nearly full").withAction(ACTION)
+                ? HealthResult.unhealthy("The disk is nearly full.").withAction(ACTION)
                 : HealthResult.healthy();
     }
 

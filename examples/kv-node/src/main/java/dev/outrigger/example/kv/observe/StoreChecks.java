@@ -15,6 +15,8 @@ import java.io.IOException;
  */
 final class StoreChecks {
 
+    private static final String FEWER_WRITES = "Send fewer writes until this check passes.";
+
     private final Store store;
 
     StoreChecks(Store store) {
@@ -28,7 +30,7 @@ final class StoreChecks {
             DatabaseHealth vitals = store.databaseHealth();
             return HealthResult.healthy().withDetail("background_errors", vitals.backgroundErrors());
         } catch (StoreException e) {
-            return e.reason() == Reason.STALLED ? HealthResult.degraded("a write was held back") : failure(e);
+            return e.reason() == Reason.STALLED ? HealthResult.degraded("RocksDB held a write back, because compaction is behind.").withAction(FEWER_WRITES) : failure(e);
         }
     }
 
@@ -46,11 +48,12 @@ final class StoreChecks {
 
     private static HealthResult evaluate(DatabaseHealth vitals) {
         if (vitals.writeStopped()) {
-            return HealthResult.unhealthy("RocksDB takes no writes until compaction has caught up")
-                    .withAction("Send fewer writes until this check passes");
+            return HealthResult.unhealthy("RocksDB takes no writes until compaction has caught up.")
+                    .withAction(FEWER_WRITES);
         }
         return vitals.delayedWriteBytesPerSecond() > 0
-                ? HealthResult.degraded("RocksDB holds writes back so that compaction can catch up")
+                ? HealthResult.degraded("RocksDB holds writes back so that compaction can catch up.")
+                        .withAction(FEWER_WRITES)
                 : HealthResult.healthy();
     }
 
@@ -68,9 +71,9 @@ final class StoreChecks {
         try {
             return DiskCheck.isNearlyFull(store.directory().space())
                     ? DiskCheck.ACTION
-                    : "If this lasts for a minute, restart the node: the disk has space";
+                    : "The disk has space. If this lasts for a minute, restart the node.";
         } catch (IOException e) {
-            return DiskCheck.ACTION;
+            return "Check that the data directory exists, and that its disk is mounted and works.";
         }
     }
 }

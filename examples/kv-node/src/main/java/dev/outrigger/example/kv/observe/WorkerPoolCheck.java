@@ -32,12 +32,13 @@ public final class WorkerPoolCheck implements HealthCheck {
 
     private static HealthResult evaluate(WorkerPoolStatus report) {
         if (report.hasDeadWorkers()) {
-            return HealthResult.unhealthy(report.alive() + " of " + report.expected() + " workers are alive")
-                    .withAction("Restart the node: dead workers are not replaced");
+            return HealthResult.unhealthy("Only " + report.alive() + " of " + report.expected() + " workers are alive.")
+                    .withAction("Restart the node, because dead workers are not replaced.");
         }
         if (report.hasStuckWorker(STUCK_THRESHOLD)) {
-            return HealthResult.unhealthy("a worker has been at one request for "
-                    + report.longestStepTime().toSeconds() + " s");
+            return HealthResult.unhealthy("A worker has been at one request for "
+                            + report.longestStepTime().toSeconds() + " s.")
+                    .withAction("Take a thread dump with jstack to see what it waits for. If this lasts, restart the node.");
         }
         return HealthResult.healthy();
     }

@@ -57,8 +57,9 @@ public final class RespServer implements AutoCloseable {
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             shutDown(loops);
-            throw new IOException("port " + address.getPort() + " on " + address.getHostString() + " cannot be bound: "
-                    + bound.cause().getMessage());
+            throw new IOException("The RESP port " + address.getPort() + " on " + address.getHostString()
+                    + " cannot be bound: " + bound.cause().getMessage()
+                    + ". Stop the process that uses it, or choose a free port and an address of this machine.");
         }
         return new RespServer(loops, connections, bound.channel());
     }

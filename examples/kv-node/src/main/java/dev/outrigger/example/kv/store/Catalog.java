@@ -63,7 +63,8 @@ record Catalog(List<CatalogEntry> entries) {
             long version = requireLong(json, "version");
             if (version != VERSION) {
                 throw new StoreException(
-                        Reason.UNUSABLE, "the catalog is of version " + version + " (expected: " + VERSION + ")");
+                        Reason.UNUSABLE, "The catalog of tables is of version " + version + ", but this node reads only " + VERSION + "."
+                                + StoreException.OTHER_VERSION);
             }
             JsonObject tables = requireObject(json, "tables");
             List<CatalogEntry> entries = new ArrayList<>();
@@ -72,7 +73,7 @@ record Catalog(List<CatalogEntry> entries) {
             }
             return new Catalog(entries);
         } catch (JsonFormatException | IllegalArgumentException e) {
-            throw new StoreException(Reason.UNUSABLE, "the catalog is malformed: " + e.getMessage(), e);
+            throw new StoreException(Reason.UNUSABLE, "The catalog of tables is damaged (" + e.getMessage() + ")." + StoreException.DAMAGED, e);
         }
     }
 

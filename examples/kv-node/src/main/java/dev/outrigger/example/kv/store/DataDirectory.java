@@ -50,7 +50,7 @@ public final class DataDirectory implements AutoCloseable {
             Path realRoot = root.toRealPath();
             return new DataDirectory(root, realRoot, lock(realRoot));
         } catch (IOException e) {
-            throw new StoreException(Reason.UNUSABLE, "data directory " + root + ": " + reasonOf(e), e);
+            throw new StoreException(Reason.UNUSABLE, "Cannot use the data directory " + root + ": " + explain(e), e);
         }
     }
 
@@ -112,7 +112,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             lockFile.close();
         } catch (IOException e) {
-            throw new StoreException(Reason.FAILED, "data directory " + root + ": cannot be unlocked", e);
+            throw new StoreException(Reason.FAILED, "Cannot unlock the data directory " + root + ".", e);
         } finally {
             LOCKED.remove(realRoot);
         }
@@ -129,7 +129,7 @@ public final class DataDirectory implements AutoCloseable {
     private static FileChannel lock(Path realRoot) throws IOException {
         Path file = realRoot.resolve("LOCK");
         if (!LOCKED.add(realRoot)) {
-            throw new FileSystemException(file.toString(), null, "in use by another node in this process");
+            throw new InUseException("in use by another node in this process");
         }
         boolean locked = false;
         try {
@@ -139,7 +139,7 @@ public final class DataDirectory implements AutoCloseable {
                 return channel;
             }
             channel.close();
-            throw new FileSystemException(file.toString(), null, "in use by another process");
+            throw new InUseException("in use by another process");
         } finally {
             if (!locked) {
                 LOCKED.remove(realRoot);
@@ -147,18 +147,30 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static String reasonOf(IOException e) {
+    /** Returns the cause, as it follows a colon, and the remedy. */
+    public static String explain(IOException e) {
+        if (e instanceof InUseException) {
+            return "it is " + e.getMessage() + ". Stop that node, or give this one another directory with --data.";
+        }
         if (e instanceof AccessDeniedException) {
-            return "permission denied";
+            return "permission is denied. Give the user of this process write access to it.";
         }
         if (e instanceof FileAlreadyExistsException) {
-            return "is not a directory";
+            return "it is not a directory. Move that file away, or correct --data.";
         }
         if (e instanceof NoSuchFileException) {
-            return "cannot be created";
+            return "its path does not exist. Check --data, and that the volume is mounted.";
         }
-        return e instanceof FileSystemException failed && failed.getReason() != null
-                ? failed.getReason()
-                : e.toString();
+        String reason = e instanceof FileSystemException failed ? failed.getReason() : e.getMessage();
+        return "the system reports \"" + reason + "\". Check --data, and that its disk has space and is mounted for writing.";
+    }
+
+    private static final class InUseException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        InUseException(String message) {
+            super(message);
+        }
     }
 }

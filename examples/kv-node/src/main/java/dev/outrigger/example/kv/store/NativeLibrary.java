@@ -39,7 +39,8 @@ public final class NativeLibrary {
             }
             RocksDB.loadLibrary();
         } catch (IOException | UnsatisfiedLinkError e) {
-            throw new StoreException(Reason.UNUSABLE, "RocksDB's native library does not load: " + e.getMessage(), e);
+            throw new StoreException(Reason.UNUSABLE, "RocksDB's native library does not load: " + e.getMessage() + ". Set " + DIRECTORY_VARIABLE
+                            + " to a directory that is writable, has space and is not mounted with noexec.", e);
         }
     }
 }

@@ -38,7 +38,7 @@ final class ShardVerifier {
             return 0;
         }
         if (found.length != Long.BYTES) {
-            throw new IllegalStateException("commit index of " + found.length + " bytes (expected: 8)");
+            throw new IllegalStateException("its commit index has " + found.length + " bytes instead of 8");
         }
         return ByteBuffer.wrap(found).getLong();
     }
@@ -73,7 +73,7 @@ final class ShardVerifier {
         }
         int slot = StoredKey.slotOf(StoredKey.positionOf(records.key()));
         if (!range.contains(slot)) {
-            throw new IllegalStateException("holds a key of slot " + slot + " (expected: " + range + ")");
+            throw new IllegalStateException("holds a key of slot " + slot + ", which is outside " + range);
         }
     }
 }

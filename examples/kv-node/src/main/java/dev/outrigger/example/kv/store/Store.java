@@ -57,7 +57,9 @@ public final class Store implements KeySpace, AutoCloseable {
             new Recovery(database).run(listener, this::add);
             state = State.OPEN;
         } catch (RocksDBException | IOException e) {
-            throw new StoreException(Reason.UNUSABLE, "the database cannot be opened: " + e.getMessage(), e);
+            throw new StoreException(Reason.UNUSABLE, "The database cannot be opened: " + e.getMessage()
+                            + ". Check the free space and the permissions of the data directory. If files are corrupt, move the"
+                            + " directory away, start the node, and restore the last backup.", e);
         }
     }
 
@@ -283,7 +285,7 @@ public final class Store implements KeySpace, AutoCloseable {
     private void degrade(Shard shard, RocksDBException e) {
         if (shard.lowerHealth(ShardHealth.DEGRADED)) {
             LOG.error(
-                    "Shard {} is degraded: a read found corrupt data",
+                    "Shard {} is degraded, because a read found corrupt data. Check the disk, and restore the table.",
                     shard.range().first(),
                     e);
             shardsListener.run();

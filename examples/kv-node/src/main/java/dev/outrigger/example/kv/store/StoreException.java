@@ -32,6 +32,9 @@ public final class StoreException extends RuntimeException {
         FAILED
     }
 
+    static final String OTHER_VERSION = " Start the version of kv-node that wrote this data directory.";
+    static final String DAMAGED = " Move the data directory away, start the node, and restore the last backup.";
+
     private final Reason reason;
 
     public StoreException(Reason reason, String message) {

@@ -76,9 +76,7 @@ final class TableImporter {
                 .findFirst()
                 .orElseThrow(() -> new StoreException(
                         Reason.FAILED,
-                        "shards of " + name + ": "
-                                + shards.stream().map(TableImporter::text).toList() + " (expected: " + expectation(name)
-                                + ")"));
+                        "The backup has the shards of " + name + " as " + shards.stream().map(TableImporter::text).toList() + ", but this node needs " + expectation(name) + ". Restore it under the name that it had in the backup."));
     }
 
     private static boolean haveRanges(List<SlotRange> ranges, List<ShardDescription> shards) {
@@ -146,7 +144,7 @@ final class TableImporter {
         long expected = description.appliedIndex();
         if (expected != ShardDescription.UNKNOWN && expected != shard.commitIndex()) {
             throw new IllegalStateException(
-                    "commit index: " + shard.commitIndex() + " (expected: " + expected + ", as the backup says)");
+                    "its commit index is " + shard.commitIndex() + ", but the backup says " + expected);
         }
     }
 

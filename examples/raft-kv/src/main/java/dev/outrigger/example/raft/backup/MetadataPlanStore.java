@@ -45,7 +45,8 @@ public final class MetadataPlanStore implements PlanStore {
     public OptionalLong write(RestoreId restore, long expectedVersion, byte[] content) throws IOException {
         if (content.length > MAX_BYTES) {
             throw new IOException(
-                    "plan " + restore + ": " + content.length + " bytes (expected: at most " + MAX_BYTES + ")");
+                    "The plan of restore " + restore + " has " + content.length + " bytes, but only " + MAX_BYTES
+                            + " can be stored. Restore fewer tables at once.");
         }
         return call(() -> metadata.compareAndSet(key(restore), expectedVersion, content))
                 .map(register -> OptionalLong.of(register.version()))

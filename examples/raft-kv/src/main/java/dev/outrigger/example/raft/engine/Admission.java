@@ -79,7 +79,7 @@ final class Admission {
         if (foreign.stream().anyMatch(answer -> answer.state() == State.OPEN)
                 || 2 * foreign.size() > others.size() + 1) {
             throw new IOException(mismatch(foreign.get(0)) + ". Start " + self.id()
-                    + " with its own directory, or with an empty one and --join");
+                    + " with its own directory, or with an empty one and --join.");
         }
         if (others.isEmpty() || (agreeing > 0 && agreeing >= foreign.size())) {
             return true;
@@ -89,8 +89,8 @@ final class Admission {
     }
 
     private String mismatch(Answer other) {
-        return "data of " + self.id() + ": of cluster " + claim().cluster() + " (expected: of cluster "
-                + other.claim().orElseThrow().cluster() + ", as on " + other.node() + ")";
+        return "The data of " + self.id() + " belongs to cluster " + claim().cluster() + ", but " + other.node()
+                + " belongs to cluster " + other.claim().orElseThrow().cluster();
     }
 
     private boolean admitsFounder(List<Answer> answers) throws IOException {
@@ -106,7 +106,7 @@ final class Admission {
             throw new IOException(
                     self.id() + " has no data, but " + member.get().node()
                             + " belongs to a cluster already. Start it with --node " + self.id()
-                            + " --join: it copies the data of the other members");
+                            + " --join. It then copies the data of the other members.");
         }
         List<String> silent = others.stream()
                 .filter(name ->

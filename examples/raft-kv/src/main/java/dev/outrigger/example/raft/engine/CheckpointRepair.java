@@ -41,7 +41,7 @@ final class CheckpointRepair implements ReplicaRepair {
         Files.createDirectories(incoming);
         LogPosition at = fetch(group, incoming);
         if (at.index() < entry.index()) {
-            throw new IOException(group + ": the leader is at " + at.index() + " (expected: >= " + entry.index() + ")");
+            throw new IOException(group + ": the leader is at " + at.index() + ", which is before " + entry.index());
         }
         Directories.requireDatabase(incoming);
         state.replaceWith(incoming, at);

@@ -44,9 +44,9 @@ public record MemberAddress(String id, String host, int raftPort, int respPort, 
 
     /** Returns the message for a member that the others know at another address. */
     String movedFrom(String endpoint) {
-        return id + ": " + raftEndpoint() + " (expected: " + endpoint + ", where the other members look for it)."
+        return id + " has the address " + raftEndpoint() + ", but the other members look for it at " + endpoint + "."
                 + " Start it there, or start a node with another name and --join. POST /cluster/down on another member"
-                + " removes the former one";
+                + " removes the former one.";
     }
 
     private static void requirePort(String name, int port) {

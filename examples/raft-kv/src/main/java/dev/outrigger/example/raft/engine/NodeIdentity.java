@@ -57,7 +57,7 @@ final class NodeIdentity {
         }
         boolean hasLeft = identity.status == MembershipStatus.GONE;
         if (hasLeft && !joining) {
-            throw new IOException("this node has left the cluster, or has lost its data (expected: --join)");
+            throw new IOException("This node has left the cluster, or has lost its data. Start it with --join.");
         }
         if (!exists || hasLeft || (!hasData && (joining || !identity.isFounding()))) {
             MembershipStatus founder = hasData ? MembershipStatus.FOUNDER : MembershipStatus.FOUNDING;
@@ -129,7 +129,8 @@ final class NodeIdentity {
             status = MembershipStatus.valueOf(words[1]);
             cluster = words.length > 2 ? Optional.of(ClusterId.parse(words[2])) : Optional.empty();
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw new IOException(file + ": malformed (expected: NUMBER WAY [CLUSTER])", e);
+            throw new IOException("The file " + file + " is malformed. If the other members are running, move this node's directory away"
+                            + " and start it with --join.", e);
         }
     }
 

@@ -32,7 +32,8 @@ final class StoredGroups {
         for (Path group : Directories.list(directory)) {
             if (String.valueOf(group.getFileName()).matches("[0-9a-f-]{36}") && !known.contains(group)) {
                 throw new IOException(
-                        "data: of another cluster (expected: of '" + clusterName + "', or --cluster-name as before)");
+                        "The data in " + directory + " belongs to a cluster with another name than '" + clusterName
+                                + "'. Use the same --cluster-name as before, or another directory with --data.");
             }
         }
     }

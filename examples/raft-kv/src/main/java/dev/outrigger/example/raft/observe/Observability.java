@@ -32,7 +32,7 @@ public final class Observability implements AutoCloseable {
 
     /** Never a plain restart: a voter that has forgotten its votes could elect a second leader. */
     private static final String IF_GONE =
-            "Stop the node, and start it with --join: it copies the tables from the others";
+            "Stop the node, and start it with --join. It then copies the tables from the others.";
 
     private static final Duration STATE_INTERVAL = Duration.ofMillis(100);
     private static final Duration REPORT_INTERVAL = Duration.ofMillis(500);

@@ -232,7 +232,7 @@ public final class ReplicaStore implements AutoCloseable {
     private static void requirePosition(RocksDB rocks, LogPosition expected) throws RocksDBException, IOException {
         LogPosition found = read(rocks);
         if (!found.equals(expected)) {
-            throw new IOException("the database is at " + found + " (expected: " + expected + ")");
+            throw new IOException("the database is at " + found + " instead of " + expected);
         }
     }
 
