@@ -1,5 +1,6 @@
 package dev.outrigger.file;
 
+import dev.outrigger.text.IoCause;
 import dev.outrigger.text.TypedText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,12 +25,12 @@ public final class TextFile {
         try {
             lines = TypedText.lines(TypedText.decode(Files.readAllBytes(file)));
         } catch (IOException e) {
-            throw new UnusableFileException(file + ": " + e + " (expected: a readable file)", e);
+            throw new UnusableFileException(IoCause.of(e).explain("Cannot read " + file), e);
         }
         for (int i = 0; i < lines.size(); i++) {
             Optional<String> fault = TypedText.fault(lines.get(i));
             if (fault.isPresent()) {
-                throw new UnusableFileException(file + ", line " + (i + 1) + ": " + fault.get());
+                throw new UnusableFileException(file + ", line " + (i + 1) + ": The line has " + fault.get());
             }
         }
         return String.join("\n", lines);

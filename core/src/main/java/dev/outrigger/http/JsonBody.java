@@ -22,15 +22,24 @@ public final class JsonBody {
     public static <T> T read(Request request, Function<JsonObject, T> reader) {
         requireJson(request.headers("Content-Type"));
         try {
-            return reader.apply(JsonReader.object(request.body()));
+            return reader.apply(parse(request.body()));
         } catch (JsonFormatException e) {
             throw Problem.badRequest(e.getMessage()).asException();
         }
     }
 
+    private static JsonObject parse(byte[] body) {
+        try {
+            return JsonReader.object(body);
+        } catch (JsonFormatException e) {
+            throw Problem.badRequest("Cannot read the body as " + e.getMessage() + ". Send one valid JSON object.")
+                    .asException();
+        }
+    }
+
     private static void requireJson(List<String> contentTypes) {
         if (contentTypes.size() != 1 || !isJson(contentTypes.get(0))) {
-            throw Problem.of(415, "Content-Type: not JSON (expected: application/json)")
+            throw Problem.of(415, "Send the body as JSON, with the header 'Content-Type: application/json'.")
                     .asException();
         }
     }

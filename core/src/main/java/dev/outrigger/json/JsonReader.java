@@ -128,18 +128,18 @@ public final class JsonReader {
 
     private static String decode(byte[] utf8, int maxBytes) {
         if (utf8.length > maxBytes) {
-            throw new JsonFormatException("JSON: " + utf8.length + " bytes (expected: <= " + maxBytes + ")");
+            throw new JsonFormatException("JSON: " + utf8.length + " bytes, more than the limit of " + maxBytes);
         }
         try {
             return UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString();
         } catch (CharacterCodingException e) {
-            throw new JsonFormatException("JSON: malformed characters (expected: UTF-8)");
+            throw new JsonFormatException("JSON: characters that are not UTF-8");
         }
     }
 
     private JsonObject readDocument() throws IOException {
         if (parser.nextToken() != JsonToken.START_OBJECT) {
-            throw new JsonFormatException("JSON: " + JsonObject.kind(scalarOrArray()) + " (expected: an object)");
+            throw new JsonFormatException("JSON: " + JsonObject.kind(scalarOrArray()) + " in place of an object");
         }
         JsonObject object = readObject(fieldReaders);
         try {
@@ -155,7 +155,7 @@ public final class JsonReader {
     /** Returns the value that the document has instead of an object, for the message. */
     private @Nullable Object scalarOrArray() throws IOException {
         if (parser.currentToken() == null) {
-            throw new JsonFormatException("JSON: empty (expected: an object)");
+            throw new JsonFormatException("JSON: empty");
         }
         return parser.currentToken() == JsonToken.START_ARRAY ? List.of() : readValue();
     }

@@ -16,7 +16,7 @@ final class SyntaxErrors {
             (code 8222|a typographic quote in place of a double quote
             (code 160)|a no-break space
             (code 65279|a byte order mark
-            (CTRL-CHAR, code 0)|a zero byte, as in UTF-16 (expected: UTF-8)
+            (CTRL-CHAR, code 0)|a zero byte, as in UTF-16 in place of UTF-8
             (code 47)|a comment, or a slash outside of a text
             (code 35)|a comment
             numeric value|a malformed number

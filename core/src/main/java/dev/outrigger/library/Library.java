@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
  */
 public record Library(String name, Optional<String> found, String needed) {
 
+    private static final String MISSING = "missing";
+
     /**
      * Returns the library that a class comes from; its version is {@code missing} if there is no such class.
      *
@@ -67,7 +69,7 @@ public record Library(String name, Optional<String> found, String needed) {
             }
             return mavenVersion(jar, artifact);
         } catch (ClassNotFoundException e) {
-            return Optional.of("missing");
+            return Optional.of(MISSING);
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -92,10 +94,10 @@ public record Library(String name, Optional<String> found, String needed) {
      * @throws UnsupportedLibraryException if some are too old; names them all
      */
     public static void requireAll(List<Library> libraries) {
-        StringJoiner old = new StringJoiner("; ");
+        StringJoiner old = new StringJoiner(" ");
         for (Library library : libraries) {
             if (library.isTooOld()) {
-                old.add(library.toString());
+                old.add(library.describeLack());
             }
         }
         if (old.length() > 0) {
@@ -106,7 +108,9 @@ public record Library(String name, Optional<String> found, String needed) {
     /** Returns what to throw for a class or method that is missing: the error alone does not say which library lacks it. */
     public static UnsupportedLibraryException missing(LinkageError error, List<Library> libraries) {
         String all = libraries.stream().map(Library::toString).collect(Collectors.joining("; "));
-        return new UnsupportedLibraryException("missing on the class path: " + error.getMessage() + "; " + all, error);
+        return new UnsupportedLibraryException("A library is missing, or its version does not fit: Java cannot link " + error.getMessage()
+                + ". Check the dependencies of the application, and that all parts of a library have"
+                + " one version. Found: " + all + ".", error);
     }
 
     boolean isTooOld() {
@@ -135,8 +139,15 @@ public record Library(String name, Optional<String> found, String needed) {
         return numbers;
     }
 
+    private String describeLack() {
+        return found.equals(Optional.of(MISSING))
+                ? "The class path lacks " + name + ". Add version " + needed + " or newer to the application."
+                : "The class path has version " + found.orElseThrow() + " of " + name + ". Update it to " + needed
+                        + " or newer.";
+    }
+
     @Override
     public String toString() {
-        return name + ": " + found.orElse("unknown version") + " (expected: >= " + needed + ")";
+        return name + ": " + found.orElse("unknown version") + " (needs " + needed + " or newer)";
     }
 }

@@ -156,7 +156,7 @@ public final class Keystore implements SecretStore, AutoCloseable {
         lock.lock();
         try {
             if (closed) {
-                throw new SecretStoreException(Reason.CLOSED, file.path(), "closed");
+                throw new SecretStoreException(Reason.CLOSED, file.path(), "is closed. Open it again to change it.");
             }
             return file.withLock(action);
         } finally {
@@ -167,7 +167,7 @@ public final class Keystore implements SecretStore, AutoCloseable {
     private void save(KeystoreContent next) {
         if (next.bytes().length > KeystoreFile.MAX_BYTES) {
             throw new SecretStoreException(
-                    Reason.FULL, file.path(), "full (expected: <= " + KeystoreFile.MAX_BYTES + " bytes)");
+                    Reason.FULL, file.path(), "would grow beyond " + KeystoreFile.MAX_BYTES + " bytes. Delete secrets that are no longer used.");
         }
         file.replace(next.bytes());
         content = next;
@@ -237,7 +237,7 @@ public final class Keystore implements SecretStore, AutoCloseable {
     private void markStale(SecretStoreException reason) {
         if (!stale) {
             stale = true;
-            LOG.warn("The last valid secrets stay in use: {}", reason.getMessage());
+            LOG.warn("The last valid secrets stay in use. {}", reason.getMessage(), reason.getCause());
         }
     }
 

@@ -61,7 +61,8 @@ record KeystoreContent(KeystoreKey key, NavigableMap<SecretKey, StoredSecret> se
         }
         byte[] document = key.decrypt(bytes)
                 .orElseThrow(() -> new SecretStoreException(
-                        Reason.WRONG_PASSWORD, file, "wrong password, or the file was changed without it"));
+                        Reason.WRONG_PASSWORD, file, "does not open with this password. Give the password with which it was created. If"
+                                + " that is the one, the file is damaged: restore it from a copy."));
         try {
             NavigableMap<SecretKey, StoredSecret> secrets = new TreeMap<>();
             for (JsonObject secret :
@@ -74,7 +75,7 @@ record KeystoreContent(KeystoreKey key, NavigableMap<SecretKey, StoredSecret> se
             }
             return new KeystoreContent(key, secrets, bytes);
         } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
-            throw new SecretStoreException(Reason.DAMAGED, file, "damaged, the decrypted document is not valid");
+            throw SecretStoreException.damaged(file, "is damaged: its decrypted content is not valid");
         } finally {
             Arrays.fill(document, (byte) 0);
         }

@@ -3,6 +3,7 @@ package dev.outrigger.secrets;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.secrets.SecretStoreException.Reason;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -49,11 +50,11 @@ final class KeystoreFile {
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new SecretStoreException(Reason.UNREADABLE, path, "larger than " + MAX_BYTES + " bytes");
+                throw new SecretStoreException(Reason.UNREADABLE, path, "is larger than " + MAX_BYTES + " bytes. Check that it is the right file.");
             }
             return bytes;
         } catch (IOException e) {
-            throw new SecretStoreException(Reason.UNREADABLE, path, "cannot be read (" + kind(e) + ")");
+            throw new SecretStoreException(Reason.UNREADABLE, IoCause.of(e).explain("Cannot read the keystore " + path), e);
         }
     }
 
@@ -87,7 +88,7 @@ final class KeystoreFile {
             }
             LockSupport.parkNanos(LOCK_RETRY_DELAY.toNanos());
         } while (System.nanoTime() - deadline < 0);
-        throw new SecretStoreException(Reason.BUSY, path, "another writer holds the lock");
+        throw new SecretStoreException(Reason.BUSY, path, "is locked by another process that changes it. Try again in a few seconds.");
     }
 
     /**
@@ -115,10 +116,6 @@ final class KeystoreFile {
     }
 
     private SecretStoreException notWritten(IOException e) {
-        return new SecretStoreException(Reason.NOT_WRITTEN, path, "cannot be written (" + kind(e) + ")");
-    }
-
-    private static String kind(IOException e) {
-        return e.getClass().getSimpleName();
+        return new SecretStoreException(Reason.NOT_WRITTEN, IoCause.of(e).explain("Cannot write the keystore " + path), e);
     }
 }

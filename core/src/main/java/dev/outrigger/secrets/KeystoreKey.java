@@ -77,13 +77,12 @@ final class KeystoreKey {
      */
     static KeystoreKey ofFile(Path file, byte[] bytes, KeystorePassword password) {
         if (bytes.length < MIN_BYTES || !Arrays.equals(MAGIC, Arrays.copyOf(bytes, MAGIC.length))) {
-            throw new SecretStoreException(Reason.DAMAGED, file, "damaged, or not a keystore of a known version");
+            throw new SecretStoreException(Reason.DAMAGED, file, "is damaged, is no keystore of Outrigger, or comes from a newer version. Check the"
+                    + " path and the version, or restore the file from a copy.");
         }
         int iterations = iterations(bytes);
         if (iterations < MIN_ITERATIONS || iterations > MAX_ITERATIONS) {
-            String range = MIN_ITERATIONS + " to " + MAX_ITERATIONS;
-            throw new SecretStoreException(
-                    Reason.DAMAGED, file, "damaged, iterations: " + iterations + " (expected: " + range + ")");
+            throw SecretStoreException.damaged(file, "is damaged: its header asks for " + iterations + " iterations");
         }
         // A keystore may have been created with the byte order mark of the file in its password, or as all of it.
         byte[] header = Arrays.copyOf(bytes, NONCE_AT);

@@ -1,6 +1,7 @@
 package dev.outrigger.secrets;
 
 import dev.outrigger.secrets.SecretStoreException.Reason;
+import dev.outrigger.text.IoCause;
 import dev.outrigger.text.TypedText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -75,7 +76,7 @@ public final class KeystorePassword {
             Arrays.fill(marked, '\0');
         }
         if (password.length == 0) {
-            throw unusable(origin, "missing, empty or unreadable");
+            throw unusable(origin, "is missing or empty. Put the password there.");
         }
         return password;
     }
@@ -95,7 +96,7 @@ public final class KeystorePassword {
     }
 
     private static SecretStoreException unusable(String origin, String cause) {
-        return new SecretStoreException(Reason.WRONG_PASSWORD, "keystore password (" + origin + "): " + cause);
+        return new SecretStoreException(Reason.WRONG_PASSWORD, "The keystore password (" + origin + ") " + cause);
     }
 
     /** Erases the copy in memory, if there is one. */
@@ -112,11 +113,12 @@ public final class KeystorePassword {
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_FILE_BYTES + 1);
             if (bytes.length > MAX_FILE_BYTES) {
-                throw unusable("file " + file, "too large (expected: <= " + MAX_FILE_BYTES + " bytes)");
+                throw unusable("file " + file, "is larger than " + MAX_FILE_BYTES + " bytes. Check that it is the right file.");
             }
             return decode(file, bytes);
         } catch (IOException e) {
-            return new char[0]; // Treated like an empty file: there is no password.
+            throw new SecretStoreException(
+                    Reason.WRONG_PASSWORD, IoCause.of(e).explain("Cannot read the keystore password from " + file), e);
         } finally {
             Arrays.fill(bytes, (byte) 0);
         }
@@ -127,7 +129,7 @@ public final class KeystorePassword {
         if (!TypedText.isDecoded(decoded)) { // Zero bytes are characters of the password.
             String fault = TypedText.fault(decoded).orElseThrow();
             Arrays.fill(decoded.array(), '\0');
-            throw unusable("file " + file, fault);
+            throw unusable("file " + file, "has " + fault);
         }
         int length = decoded.remaining();
         if (length > 0 && decoded.get(length - 1) == '\n') {

@@ -3,7 +3,6 @@ package dev.outrigger.secrets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.secrets.KeystoreContent.StoredSecret;
-import dev.outrigger.secrets.SecretStoreException.Reason;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -86,6 +85,6 @@ final class LegacyKeystore {
     }
 
     private static SecretStoreException damaged(Path file) {
-        return new SecretStoreException(Reason.DAMAGED, file, "damaged, it was cut or changed without the password");
+        return SecretStoreException.damaged(file, "is damaged: it was cut, or changed without the password");
     }
 }

@@ -2,6 +2,7 @@ package dev.outrigger.secrets;
 
 import static java.util.Objects.requireNonNull;
 
+import java.io.IOException;
 import java.nio.file.Path;
 
 /** Thrown if secrets cannot be read or changed. The message contains the path of the file, but never a value or a password. */
@@ -22,7 +23,16 @@ public final class SecretStoreException extends RuntimeException {
     }
 
     SecretStoreException(Reason reason, Path file, String what) {
-        this(reason, "keystore " + file + ": " + what);
+        this(reason, "The keystore " + file + " " + what);
+    }
+
+    SecretStoreException(Reason reason, String message, IOException cause) {
+        super(message, cause);
+        this.reason = reason;
+    }
+
+    static SecretStoreException damaged(Path file, String how) {
+        return new SecretStoreException(Reason.DAMAGED, file, how + ". Restore the file from a copy.");
     }
 
     /** Returns the reason. */

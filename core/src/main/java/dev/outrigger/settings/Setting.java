@@ -40,7 +40,7 @@ public enum Setting {
     S3_ENDPOINT("a URL such as https://host:9000"),
 
     /** The region of the buckets. */
-    S3_REGION("a region"),
+    S3_REGION("a region such as eu-central-1"),
 
     /** The server-side encryption that each write asks for. */
     S3_ENCRYPTION("AES256, aws:kms or aws:kms:dsse"),
@@ -69,17 +69,17 @@ public enum Setting {
     /** How late a scheduled job may still begin. */
     BACKUP_LATEST_DELAY("a duration of a minute or more with its unit, such as 2h, or none"),
     /** How many of the newest backups are kept. */
-    BACKUP_KEEP_LAST("a number >= 1, or none"),
+    BACKUP_KEEP_LAST("a whole number >= 1, or none"),
     /** How long all backups are kept. */
     BACKUP_KEEP_FOR("a duration such as 14d, or none"),
     /** How many daily backups are kept. */
-    BACKUP_KEEP_DAILY("a number, or none"),
+    BACKUP_KEEP_DAILY("a whole number of days >= 0, or none"),
     /** How many weekly backups are kept. */
-    BACKUP_KEEP_WEEKLY("a number, or none"),
+    BACKUP_KEEP_WEEKLY("a whole number of weeks >= 0, or none"),
     /** How many monthly backups are kept. */
-    BACKUP_KEEP_MONTHLY("a number, or none"),
+    BACKUP_KEEP_MONTHLY("a whole number of months >= 0, or none"),
     /** How many yearly backups are kept. */
-    BACKUP_KEEP_YEARLY("a number, or none"),
+    BACKUP_KEEP_YEARLY("a whole number of years >= 0, or none"),
     /** How many incremental backups share their data at most. */
     BACKUP_INCREMENTAL("the number of backups in a series, 2 to 100, or none"),
     /** Whether schedules and retention rules are paused. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Values of {@linkplain Setting settings} from a map, a file or the environment. Nothing is read unless the host asks for it. Immutable.
  *
  * <p>Spaces and a pair of quotes around a value are ignored. An unknown name causes an {@link IllegalArgumentException}
- * that suggests the most similar known name.
+ * that names the setting that was probably meant, or else the related ones.
  *
  * <p>A host can keep settings of its own in the same places. It passes their names, in lower case with hyphens. A {@code *} in such a name stands
  * for a part that the operator chooses, as in {@code table-*-size}. If the library has the same name, only the host gets the value.
@@ -70,8 +70,8 @@ public final class Settings {
         Set<String> ofHost = new HashSet<>();
         for (Value value : given) {
             String key = known.keyOf(value.name)
-                    .orElseThrow(() -> new IllegalArgumentException(value.place + "setting: '" + visible(value.name)
-                            + "' (expected: a known one, such as " + known.mostSimilar(value.name) + ")"));
+                    .orElseThrow(() -> new IllegalArgumentException(value.place + "The setting '" + visible(value.name)
+                            + "' is unknown. " + known.remedyFor(value.name)));
             values.put(key, new Value(value.place, value.name, unquoted(value.text.strip())));
             if (known.isOfHost(key)) {
                 ofHost.add(key);

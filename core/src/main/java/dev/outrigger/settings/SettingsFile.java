@@ -3,6 +3,7 @@ package dev.outrigger.settings;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.log.Log;
 import dev.outrigger.settings.Settings.Value;
+import dev.outrigger.text.IoCause;
 import dev.outrigger.text.TypedText;
 import java.io.IOException;
 import java.io.StringReader;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
 final class SettingsFile {
 
     private static final Log LOG = Log.of("outrigger.files");
-    private static final String BACKSLASH_REMEDY = " (expected: / or \\\\ between the parts of a path)";
+    private static final String BACKSLASH_REMEDY = " Write / or \\\\ between the parts of a path.";
 
     private static final Pattern NO_ENTRY = Pattern.compile("(?s)[ \t\f]*([#!].*)?");
 
@@ -60,7 +61,7 @@ final class SettingsFile {
                 Value value = new Value(place, name, parsed.getProperty(name));
                 Entry before = entries.put(name, new Entry(number, source, value));
                 if (before != null) {
-                    LOG.warn("{}: {} is in lines {} and {}. The last one counts", file, name, before.line, number);
+                    LOG.warn("{}: {} is in lines {} and {}. The last one counts. Remove the other.", file, name, before.line, number);
                 }
             }
         }
@@ -71,7 +72,7 @@ final class SettingsFile {
         try {
             return TypedText.lines(TypedText.decode(Files.readAllBytes(file)));
         } catch (IOException e) {
-            throw new UnusableFileException("settings: '" + file + "' (expected: a readable properties file)", e);
+            throw new UnusableFileException(IoCause.of(e).explain("Cannot read the settings file " + file), e);
         }
     }
 
@@ -83,10 +84,10 @@ final class SettingsFile {
         String escaped = entry;
         if (LOST_BACKSLASH.matcher(withoutPairs(entry)).find()) {
             if (!WINDOWS_PATH.matcher(entry).lookingAt()) {
-                LOG.warn("{}a backslash is read as an escape{}", place, BACKSLASH_REMEDY);
+                LOG.warn("{}A backslash is read as an escape.{}", place, BACKSLASH_REMEDY);
             } else if (entry.contains("\n")) {
                 throw new UnusableFileException(
-                        place + "the backslash at the end may end the path or continue the line" + BACKSLASH_REMEDY);
+                        place + "The backslash at the end may end the path or continue the line." + BACKSLASH_REMEDY);
             } else {
                 escaped = entry.replace("\\", "\\\\");
             }
@@ -95,7 +96,7 @@ final class SettingsFile {
         try {
             properties.load(new StringReader(escaped + "\n\n")); // The empty line ends a continuation.
         } catch (IOException | IllegalArgumentException e) {
-            throw new UnusableFileException(place + "\\u without four hexadecimal digits" + BACKSLASH_REMEDY, e);
+            throw new UnusableFileException(place + "The escape \\u lacks its four hexadecimal digits." + BACKSLASH_REMEDY, e);
         }
         return properties;
     }
@@ -112,14 +113,16 @@ final class SettingsFile {
         if (name.equals(Setting.BACKUP_ROOTS.key())
                 && ((commented && !quoted) || HASH_OUTSIDE_QUOTES.matcher(text).find())) {
             throw new UnusableFileException(place
-                    + "# may begin a comment or belong to the path (expected: the value in quotes, or no comment)");
+                    + "The # may begin a comment or belong to the path. Put the value in quotes, or remove"
+                            + " the comment.");
         }
         if (!text.equals(value) && HASH_BEFORE_LAST_LINE.matcher(entry.source).find()) {
             throw new UnusableFileException(place
-                    + "a comment in a continued line would hide the lines after it (expected: the comment above)");
+                    + "A comment in a continued line would hide the lines after it. Move the comment above"
+                            + " the setting.");
         }
         TypedText.fault(name + text).ifPresent(fault -> {
-            throw new UnusableFileException(place + fault);
+            throw new UnusableFileException(place + "The line has " + fault);
         });
         return new Value(place, name, text);
     }

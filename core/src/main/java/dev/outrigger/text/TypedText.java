@@ -53,12 +53,12 @@ public final class TypedText {
         return part.codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE);
     }
 
-    /** Returns cause and remedy if this part was saved in another encoding. They contain nothing of the text. */
+    /** Returns cause and remedy if this part was saved in another encoding. They follow "The line has", and contain nothing of the text. */
     public static Optional<String> fault(CharSequence part) {
-        String expected = " (expected: a file saved as UTF-8, or as UTF-16 with a byte order mark)";
+        String remedy = ". Save the file as UTF-8, or as UTF-16 with a byte order mark.";
         if (part.chars().anyMatch(c -> c == 0)) {
-            return Optional.of("zero bytes, as in UTF-16 without a byte order mark" + expected);
+            return Optional.of("zero bytes, as in UTF-16 without a byte order mark" + remedy);
         }
-        return isDecoded(part) ? Optional.empty() : Optional.of("bytes of another encoding" + expected);
+        return isDecoded(part) ? Optional.empty() : Optional.of("bytes of another encoding" + remedy);
     }
 }

@@ -74,7 +74,7 @@ final class AccessConfig {
      */
     void validate(RouteTable table, List<Listener> listeners) {
         if (protectProbes && authenticator.isEmpty()) {
-            LOG.warn("protectProbes() has no effect without auth(): everybody can read the probes");
+            LOG.warn("protectProbes() has no effect without auth(): everybody can read the probes. Set token-file or auth(...).");
         }
         Set<String> paths = new HashSet<>();
         boolean writable = false;
@@ -99,10 +99,12 @@ final class AccessConfig {
         for (Listener listener : listeners) {
             boolean exempt = listener == main ? insecureWrites : listener.isProbesOnly();
             if (!exempt && !listener.address().isLocal()) {
-                throw new IllegalArgumentException("listen: " + listener.address()
-                        + " (expected: a loopback address, authentication, or "
-                        + (listener == main ? "insecureWrites()" : "probesOnly()")
-                        + ", since there are routes that write)");
+                throw new IllegalArgumentException("The sidecar does not listen on " + listener.address()
+                        + ", since other machines could call its routes that write without authentication."
+                        + " Set token-file or auth(...), or use a loopback address"
+                        + (listener == main
+                                ? ". With insecureWrites(), everybody who reaches the port can call them."
+                                : ", or make the listener probesOnly()."));
             }
         }
     }
@@ -139,8 +141,8 @@ final class AccessConfig {
                 && settings.get().trustsClients()
                 && !settings.get().isCertificateRequired()
                 && authenticator.isEmpty()) {
-            throw new IllegalArgumentException("tls: trustClients() (expected: auth() with CertificateAuth, or"
-                    + " requireClientCertificate(), since nothing else uses the certificates)");
+            throw new IllegalArgumentException("Nothing uses the client certificates that trustClients(...) accepts. Add auth(...)"
+                    + " with CertificateAuth, or requireClientCertificate().");
         }
         return settings.isPresent()
                 ? Optional.of(NettyThread.call(() -> settings.get().open(clock)))

@@ -44,7 +44,7 @@ public final class FileWatch implements AutoCloseable {
             try {
                 resource.refresh();
             } catch (RuntimeException | Error e) { // The other files must still be refreshed.
-                LOG.error("{}: refresh failed", resource.name(), e);
+                LOG.error("Cannot look for changes of the {}. The node tries again by itself.", resource.name(), e);
             }
         }
     }

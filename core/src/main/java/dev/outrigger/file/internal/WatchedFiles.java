@@ -3,6 +3,7 @@ package dev.outrigger.file.internal;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.file.WatchedResource;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -74,10 +75,10 @@ public final class WatchedFiles<T> implements WatchedResource {
     public static <T> WatchedFiles<T> read(String name, List<Path> files, Parser<T> parser) {
         List<Path> paths = List.copyOf(files);
         try {
-            List<byte[]> contents = readStable(paths);
+            List<byte[]> contents = readStable(name, paths);
             return new WatchedFiles<>(name, paths, parser, parser.parse(contents), digest(contents));
         } catch (Exception e) { // A parser may throw any exception for bad content.
-            throw new UnusableFileException(name + " in " + paths + ": " + reason(e), e);
+            throw new UnusableFileException(describe(name, paths, e), e);
         }
     }
 
@@ -105,7 +106,7 @@ public final class WatchedFiles<T> implements WatchedResource {
     public void refresh() {
         byte[] digest = new byte[0];
         try {
-            List<byte[]> contents = readStable(files);
+            List<byte[]> contents = readStable(name, files);
             digest = digest(contents);
             if (MessageDigest.isEqual(digest, currentDigest)) {
                 markCurrent("is the same as before");
@@ -117,7 +118,8 @@ public final class WatchedFiles<T> implements WatchedResource {
             }
         } catch (Exception e) { // A parser may throw any exception; the last valid content stays in use.
             rejectedDigest = digest;
-            markStale(reason(e));
+            String reason = describe(name, files, e);
+            markStale(reason.endsWith(IoCause.UNKNOWN.remedy()) ? reason + " [" + e.getCause() + "]" : reason);
         }
     }
 
@@ -134,15 +136,15 @@ public final class WatchedFiles<T> implements WatchedResource {
         if (!reason.equals(lastError)) {
             lastError = reason;
             failures.incrementAndGet();
-            LOG.warn("{}: unusable, the last valid content stays in use: {}: {}", name, files, reason);
+            LOG.warn("The last valid {} stay in use. {} No restart is needed.", name, reason);
         }
     }
 
     /** Reads the files until two reads in a row are equal, so that the files of one update belong together. */
-    private static List<byte[]> readStable(List<Path> files) throws IOException {
-        List<byte[]> contents = readAll(files);
+    private static List<byte[]> readStable(String name, List<Path> files) {
+        List<byte[]> contents = readAll(name, files);
         for (int reading = 1; reading < MAX_READS; reading++) {
-            List<byte[]> again = readAll(files);
+            List<byte[]> again = readAll(name, files);
             if (MessageDigest.isEqual(digest(contents), digest(again))) {
                 return again;
             }
@@ -151,15 +153,18 @@ public final class WatchedFiles<T> implements WatchedResource {
         return contents;
     }
 
-    private static List<byte[]> readAll(List<Path> files) throws IOException {
+    private static List<byte[]> readAll(String name, List<Path> files) {
         List<byte[]> contents = new ArrayList<>();
         for (Path file : files) {
             try (InputStream in = Files.newInputStream(file)) {
                 byte[] content = in.readNBytes(MAX_BYTES + 1);
                 if (content.length > MAX_BYTES) {
-                    throw new IOException("larger than 1 MiB");
+                    throw new UnusableFileException("Cannot read the " + name + " from " + file
+                            + ": the file is larger than 1 MiB. Check that it is the right file.");
                 }
                 contents.add(content);
+            } catch (IOException e) {
+                throw new UnusableFileException(IoCause.of(e).explain("Cannot read the " + name + " from " + file), e);
             }
         }
         return contents;
@@ -177,7 +182,14 @@ public final class WatchedFiles<T> implements WatchedResource {
         }
     }
 
-    private static String reason(Exception e) {
-        return e instanceof UnusableFileException ? String.valueOf(e.getMessage()) : e.toString();
+    private static String describe(String name, List<Path> files, Exception e) {
+        String reason = e instanceof UnusableFileException
+                ? String.valueOf(e.getMessage())
+                : "Java reports " + e + ". Check that the content is complete and of the right kind.";
+        List<String> paths = files.stream().map(Path::toString).toList();
+        if (paths.stream().anyMatch(path -> reason.contains(path + ",") || reason.contains(" " + path + ":"))) {
+            return reason; // It names the one file that is wrong.
+        }
+        return "Cannot use the " + name + (paths.isEmpty() ? "" : " in " + String.join(" and ", paths)) + ". " + reason;
     }
 }

@@ -70,7 +70,7 @@ record BearerToken(Principal principal, byte[] digest) {
             }
         }
         if (tokens.isEmpty()) {
-            throw new UnusableFileException("empty or blank (expected: a token, or lines of name, permission, token)");
+            throw new UnusableFileException("There is no token. Write one token alone, or lines of the form 'NAME read|write TOKEN'.");
         }
         return List.copyOf(tokens);
     }
@@ -82,27 +82,29 @@ record BearerToken(Principal principal, byte[] digest) {
     private static BearerToken parseLine(int line, String text, boolean single, String defaultName) {
         String[] entryAndComment = COMMENT.split(text, 2);
         TypedText.fault(entryAndComment[0]).ifPresent(fault -> {
-            throw malformed(line, fault);
+            throw malformed(line, "has " + fault);
         });
         String[] words = BLANKS.split(entryAndComment[0]);
         if (words.length == 1 && single) {
             if (entryAndComment.length > 1) { // Otherwise "operator # no token yet" would let "operator" write.
                 throw malformed(
-                        line, "a comment after one word, which may be a name (expected: the comment on its own line)");
+                        line, "has a comment after one word, which may be a name or a token. Move the comment to"
+                                + " its own line.");
             }
             return newToken(line, defaultName, words[0], Permission.WRITE);
         }
         if (words.length != 3) {
             throw malformed(
-                    line, "not three words (expected: name, read or write, and token; or a file with one token alone)");
+                    line, "does not have three words. Write 'NAME read|write TOKEN'. A token may stand alone"
+                            + " only if it is the only one.");
         }
         if (!NAME.matcher(words[0]).matches()) {
-            throw malformed(line, "the name is malformed (expected: 1 to 64 letters, digits and ._:@/-)");
+            throw malformed(line, "has a malformed name. Use 1 to 64 letters, digits and ._:@/- for the first word.");
         }
         return switch (words[1].toLowerCase(Locale.ROOT)) {
             case "read" -> newToken(line, words[0], words[2], Permission.READ);
             case "write" -> newToken(line, words[0], words[2], Permission.WRITE);
-            default -> throw malformed(line, "the second word is no permission (expected: read or write)");
+            default -> throw malformed(line, "has no permission as its second word. Write 'NAME read TOKEN' or 'NAME write TOKEN'.");
         };
     }
 
@@ -110,11 +112,11 @@ record BearerToken(Principal principal, byte[] digest) {
         try {
             return of(name, token, permission);
         } catch (IllegalArgumentException e) {
-            throw malformed(line, "the token is malformed (expected: letters, digits and ._~+/- only, no quotes)");
+            throw malformed(line, "has a malformed token. Use only letters, digits and ._~+/- in it, and no quotes.");
         }
     }
 
     private static UnusableFileException malformed(int line, String cause) {
-        return new UnusableFileException("line " + line + ": " + cause);
+        return new UnusableFileException("Line " + line + " " + cause);
     }
 }

@@ -65,7 +65,7 @@ public final class DryRunGuard implements Handler {
         for (String name : names) {
             if (EditDistance.resembles(name, DRY_RUN)
                     && !values(request, fields, name).stream().allMatch(value -> TypedValues.is(value, "false"))) {
-                throw Problem.badRequest(name + ": this route has no dry run (expected: false, or no such name)")
+                throw Problem.badRequest("This route has no dry run, so nothing was done. Send the request without " + name + " only if you want it carried out.")
                         .asException();
             }
         }
@@ -84,7 +84,8 @@ public final class DryRunGuard implements Handler {
             return body.length == 0 ? NO_FIELDS : JsonReader.object(body);
         } catch (JsonFormatException e) {
             if (EditDistance.letters(new String(body, UTF_8)).contains("dryrun")) {
-                throw Problem.badRequest(DRY_RUN + ": in a body that cannot be read: " + e.getMessage())
+                throw Problem.badRequest("The body seems to ask for a dry run, so nothing was done. It cannot be read as "
+                        + e.getMessage() + ". This route has no dry run.")
                         .asException();
             }
             return NO_FIELDS;

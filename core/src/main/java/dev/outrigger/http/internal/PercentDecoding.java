@@ -58,7 +58,8 @@ public final class PercentDecoding {
     }
 
     private static ProblemException malformed() {
-        return Problem.badRequest("Malformed percent-encoding in the request target")
+        return Problem.badRequest("The path or query has malformed percent-encoding. Encode it as UTF-8, and write %"
+                + " itself as %25.")
                 .asException();
     }
 }

@@ -98,7 +98,7 @@ public final class MaintenanceRoutes {
     private synchronized Response begin(Request request) {
         String reason = reason(request);
         if (probes.get().isDraining()) { // The caller would rely on a maintenance that the next process does not have.
-            throw Problem.busy("The node is draining, and a maintenance would end with its process", RETRY_SECONDS)
+            throw Problem.busy("The node is draining, and a maintenance would end with its process. Send the request again after the restart.", RETRY_SECONDS)
                     .asException();
         }
         gate.close(reason);
@@ -137,7 +137,7 @@ public final class MaintenanceRoutes {
     private Response confirm(Request request, Optional<String> reason) {
         HealthReport report = probes.get();
         if (!report.maintenanceReason().equals(reason)) {
-            throw Problem.busy("The probes do not show the change yet. Send the request again", RETRY_SECONDS)
+            throw Problem.busy("The probes do not show the change yet. Send the request again.", RETRY_SECONDS)
                     .asException();
         }
         return response(request, report);

@@ -66,7 +66,7 @@ public final class RecordingRoute implements Handler {
     }
 
     static ProblemException unavailable() {
-        return Problem.of(501, "This Java has no Flight Recorder (module jdk.jfr)")
+        return Problem.of(501, "This Java has no Flight Recorder (module jdk.jfr). Run the node on a Java that has it.")
                 .asException();
     }
 
@@ -77,7 +77,7 @@ public final class RecordingRoute implements Handler {
             throw unavailable();
         }
         if (!busy.compareAndSet(false, true)) {
-            throw Problem.of(409, "A recording is being made already").asException();
+            throw Problem.of(409, "A recording is being made already. Try again when it has ended.").asException();
         }
         try {
             request.notes().operation("record " + seconds + " s");

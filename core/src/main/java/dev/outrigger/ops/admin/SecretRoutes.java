@@ -10,12 +10,16 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.log.Log;
+import dev.outrigger.log.LogEntry;
 import dev.outrigger.secrets.SecretEntry;
 import dev.outrigger.secrets.SecretKey;
 import dev.outrigger.secrets.SecretStatus;
 import dev.outrigger.secrets.SecretStore;
 import dev.outrigger.secrets.SecretStoreException;
 import dev.outrigger.secrets.SecretValue;
+import dev.outrigger.text.IoCause;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -33,6 +37,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class SecretRoutes {
 
+    private static final Log LOG = Log.of("outrigger.http");
     private static final int RETRY_SECONDS = 5;
 
     private static final JsonSchema ENTRY = JsonSchema.object()
@@ -71,12 +76,22 @@ public final class SecretRoutes {
 
     /** All nodes of a cluster need the same secrets, so the keystore of one node cannot hold them. */
     private static final Problem MANY_NODES =
-            Problem.of(503, "Secrets can be changed on a single node only, and this is one of several");
+            Problem.of(503, "Secrets can be changed on a single node only, and this is one of several. Change the secret where each node gets it: in its environment or its keystore file.");
 
-    private static final Problem DRAINING = Problem.busy("The node is draining", RETRY_SECONDS);
-    private static final Problem UNKNOWN = Problem.notFound("No such secret in the keystore");
-    private static final Problem UNUSABLE = Problem.busy("The keystore cannot be changed at the moment", RETRY_SECONDS);
-    private static final Problem FULL = Problem.of(409, "The keystore is full");
+    private static final Problem DRAINING = Problem.busy("The node is draining, and changes no secrets. Send the request again after the restart.", RETRY_SECONDS);
+    private static final Problem UNKNOWN = Problem.notFound("The keystore has no secret with this key. Check the key in the list of secrets. A"
+            + " secret from the environment cannot be deleted here.");
+    private static final Problem UNUSABLE = Problem.busy(
+            "The keystore cannot be read, so nothing was changed. Check its file and its"
+            + " password. The node's log says which is wrong.",
+            RETRY_SECONDS);
+    private static final Problem BUSY =
+            Problem.busy("Another process is changing the keystore. Try again in a few seconds.", RETRY_SECONDS);
+    private static final Problem CLOSED = Problem.busy(
+            "The application has closed the keystore, as it does when it stops. Try again after"
+            + " the restart.",
+            RETRY_SECONDS);
+    private static final Problem FULL = Problem.of(409, "The keystore is full. Delete secrets that are no longer used, or store a shorter value.");
 
     private final SecretStore store;
     private final boolean singleNode;
@@ -167,12 +182,27 @@ public final class SecretRoutes {
                 return change.handle(request);
             } catch (SecretStoreException e) {
                 throw switch (e.reason()) {
-                    case WRONG_PASSWORD, DAMAGED, UNREADABLE, BUSY, CLOSED -> UNUSABLE.asException();
+                    case WRONG_PASSWORD, DAMAGED, UNREADABLE -> UNUSABLE.asException();
+                    case BUSY -> BUSY.asException();
+                    case CLOSED -> CLOSED.asException();
                     case FULL -> FULL.asException();
-                    case NOT_WRITTEN -> e; // 500: the log has the details, and a retry may not help.
+                    case NOT_WRITTEN -> notWritten(request, e);
                 };
             }
         };
+    }
+
+    /** Answers with 500, since a retry may not help. Only the log gets the path. */
+    private static RuntimeException notWritten(Request request, SecretStoreException e) {
+        if (!(e.getCause() instanceof IOException cause)) {
+            return e; // From a store of the host.
+        }
+        LogEntry.error(LOG)
+                .with("request_id", request.requestId())
+                .with("path", request.path())
+                .cause(cause)
+                .log("Request " + request.requestId() + " to " + request.path() + " failed. " + e.getMessage());
+        return Problem.of(500, IoCause.of(cause).explain("Cannot write the keystore")).asException();
     }
 
     private static void write(JsonWriter json, SecretEntry entry) {

@@ -43,13 +43,14 @@ final class Agent {
     static void start(Arguments arguments) {
         if (ModuleLayer.boot().findModule("java.management").isEmpty()) {
             throw new IllegalStateException(
-                    "module java.management: missing (expected: in this runtime, or in --add-modules)");
+                    "The agent needs the module java.management, which this process lacks. Add it with"
+                            + " --add-modules, or use a Java runtime that has it.");
         }
         if (arguments.areOfExporter() && arguments.value("port").isEmpty()) {
             String file = arguments.value("exporter-config").orElseThrow();
             // Refuses openTelemetry, for which this form exists.
             ConfiguredExporter.check(file, System.getenv(), line -> {});
-            throw new IllegalArgumentException("port: none (expected: [host:]port:file, as in 9404:" + file + ")");
+            throw new IllegalArgumentException("The agent's option names a file, but no port. Write [host:]port:file, as in 9404:" + file + ".");
         }
         configureNetty();
         new Agent(AgentSettings.read(arguments, System.getenv()), arguments.areOfExporter()).start();
@@ -72,11 +73,8 @@ final class Agent {
         OpsSidecarBuilder builder = ConfiguredSidecar.builder(settings, exporter);
         InetSocketAddress address = ConfiguredSidecar.address(settings);
         Optional<String> bindError = bindError(address);
-        if (bindError.isPresent() && !bindError.equals(errorOfPortInUse(address.getAddress()))) {
-            throw new IllegalArgumentException(
-                    "address and port: " + address.getHostString() + " and " + address.getPort()
-                            + " (expected: an address of this machine, and a port that this user may open): "
-                            + bindError.get());
+        if (bindError.isPresent()) {
+            requirePortInUse(address, bindError.get());
         }
         // Only a start finds a bad certificate. All other settings are checked by now, so the host need not wait.
         if (settings.value(Setting.CERTIFICATE_FILE).isPresent()
@@ -88,7 +86,19 @@ final class Agent {
         // No close(): the hooks of the host run at the same time, and it must be seen as live until they end.
         Runtime.getRuntime().addShutdownHook(daemon("outrigger-agent-drain", () -> sidecar.thenAccept(Agent::drain)));
         if (settings.value(Setting.DRAIN_SECONDS).isPresent()) {
-            LOG.warn("drain-seconds has no effect, since the agent never delays the end of the process");
+            LOG.warn("drain-seconds has no effect, since the agent never delays the end of the process. Remove it.");
+        }
+    }
+
+    /** Refuses an address that waiting will not make usable. */
+    private static void requirePortInUse(InetSocketAddress address, String error) {
+        Optional<String> inUse = errorOfPortInUse(address.getAddress());
+        if (!inUse.equals(Optional.of(error))) {
+            throw new IllegalArgumentException("Cannot listen on port " + address.getPort() + " of "
+                    + address.getHostString() + ": " + error + ". "
+                    + (inUse.isEmpty() // No other port of this address can be opened either.
+                            ? "Set address to an address of this machine."
+                            : "Set a port that this user may open, such as 9180."));
         }
     }
 
@@ -142,7 +152,8 @@ final class Agent {
         String logged = "";
         while (!sidecar.isDone()) {
             String obstacle = "Port " + address.getPort() + " of " + address.getHostString()
-                    + " is in use. If this process is a command-line tool, give the -javaagent option only to the server";
+                    + " is in use. Stop what listens there, or set another port. If this process is a"
+                            + " command-line tool, give the -javaagent option only to the server.";
             try {
                 if (bindError(address).isEmpty()) { // Much cheaper than a start that fails.
                     startUnlessPortInUse(builder);
@@ -153,11 +164,11 @@ final class Agent {
             if (sidecar.isDone()) {
                 return;
             } else if (exporterArgument && nanos.getAsLong() - start >= PATIENCE_OF_EXPORTER.toNanos()) {
-                LOG.warn("{}. The agent has tried for a minute, and stays off until the process restarts", obstacle);
+                LOG.warn("{} The agent has tried for a minute, and stays off until the process restarts.", obstacle);
                 return;
             } else if (!obstacle.equals(logged)) {
                 LOG.warn(
-                        "{}. The process runs without probes and metrics, and the agent tries again each second{}",
+                        "{} The process runs without probes and metrics, and the agent tries again each second{}.",
                         obstacle,
                         exporterArgument ? " for a minute" : "");
                 logged = obstacle;

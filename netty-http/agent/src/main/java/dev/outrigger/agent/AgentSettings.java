@@ -65,7 +65,7 @@ final class AgentSettings {
         if (file.isPresent()) {
             Settings ofFile = Settings.fromFile(file.get(), NAMES);
             if (ofFile.names().isEmpty()) {
-                Agent.LOG.warn("config: {} has no settings", file.get());
+                Agent.LOG.warn("The file {} has no settings. Check that config names the right file.", file.get());
             }
             refuse(ofFile, "config", "only in the option of the agent, or in the environment");
             settings = settings.withFallback(ofFile);
@@ -109,7 +109,7 @@ final class AgentSettings {
         String reason = hasFile ? ", since the file of jmx_exporter selects the metrics" : " without exporter-config";
         unused.stream()
                 .filter(settings.names()::contains)
-                .forEach(name -> Agent.LOG.warn("{} has no effect{}", name, reason));
+                .forEach(name -> Agent.LOG.warn("{} has no effect{}.", name, reason));
     }
 
     static Optional<Path> exporterFile(Settings settings) {
@@ -121,15 +121,15 @@ final class AgentSettings {
     }
 
     private static Settings of(Map<String, String> arguments) {
-        if (arguments.containsKey("host")) { // The name in Jolokia, to which "port" would be the most similar.
-            throw new IllegalArgumentException("setting: 'host' (expected: address)");
+        if (arguments.containsKey("host")) { // The name in Jolokia.
+            throw new IllegalArgumentException("The setting 'host' is unknown. Did you mean address?");
         }
         try {
             return Settings.of(arguments, NAMES);
         } catch (IllegalArgumentException e) {
             // The second key of a pattern looks like an unknown option.
             boolean hasPattern = arguments.keySet().stream().anyMatch(name -> name.endsWith("mbeans"));
-            throw hasPattern ? new IllegalArgumentException(e.getMessage() + "; " + Arguments.COMMA_REMEDY, e) : e;
+            throw hasPattern ? new IllegalArgumentException(e.getMessage() + " " + Arguments.COMMA_REMEDY, e) : e;
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class Arguments {
 
     static final String COMMA_REMEDY =
-            "a value with a comma goes into the file named by config=, or into the environment";
+            "A value with a comma goes into the file named by config=, or into the environment.";
 
     /** It has a colon before any {@code =} or comma, which no name of a setting has. So the file's name may have both. */
     private static final Pattern OF_EXPORTER =
@@ -59,10 +59,10 @@ final class Arguments {
             String[] parts = option.split("=", 2);
             String name = parts[0].trim();
             if (parts.length == 2 && values.putIfAbsent(name, parts[1]) != null) {
-                faults.add("option: '" + name + "' twice (expected: once; " + COMMA_REMEDY + ")");
+                faults.add("The agent's option '" + name + "' is given twice. Give it once. " + COMMA_REMEDY);
             } else if (parts.length == 1 && !name.isEmpty()) {
-                faults.add("option: '" + name + "' (expected: name=value, as in port=9180,node-id=n1; " + COMMA_REMEDY
-                        + ")");
+                faults.add("The agent's option '" + name + "' has no value. Write name=value, as in port=9180,node-id=n1. "
+                        + COMMA_REMEDY);
             }
         }
     }

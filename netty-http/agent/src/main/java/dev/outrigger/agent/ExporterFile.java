@@ -140,7 +140,7 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
     }
 
     private static <T> T required(YamlMapping mapping, String key, Function<String, Optional<T>> reader) {
-        return reader.apply(key).orElseThrow(() -> mapping.expected(key, "this key, with a value"));
+        return reader.apply(key).orElseThrow(() -> mapping.expected(key, "to be here, with a value"));
     }
 
     private static Map<String, String> textsByKey(YamlMapping parent, String key) {

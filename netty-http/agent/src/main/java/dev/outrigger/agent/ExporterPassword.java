@@ -93,7 +93,7 @@ record ExporterPassword(String username, Predicate<String> isRight) {
         byte[] salt = required(basic, "salt", basic.text("salt")).getBytes(UTF_8);
         int iterations = basic.integer("iterations").orElse(rounds);
         if (iterations < 1) {
-            throw basic.expected("iterations", "> 0");
+            throw basic.expected("iterations", "a number > 0");
         }
         return hash(basic, digits(basic, variables))
                 .<Predicate<String>>map(hash -> password -> MessageDigest.isEqual(

@@ -5,10 +5,13 @@ import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.UnrecoverableKeyException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -70,7 +73,7 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
         YamlMapping pem = ssl.mappingOrEmpty("pem");
         YamlMapping key = pem.mappingOrEmpty("privateKey");
         if (ssl.hasValue("keyStore")) {
-            throw ssl.expected("pem", "either pem or keyStore");
+            throw ssl.fault("pem", "The file has both 'pem' and 'keyStore'. Remove one of them.");
         } else if (key.hasValue("password")) {
             throw key.fault(
                     "password",
@@ -164,14 +167,25 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
                 if (!Set.of("JKS", "PKCS12").contains(type.toUpperCase(Locale.ROOT))) {
                     throw keys.fault(
                             "type",
-                            "Cannot open the " + name + " " + file + ": " + e + ". The agent does not read the type "
+                            "Cannot open the " + name + " " + file + ". The agent does not read the type "
                                     + type
                                     + ". Convert such a store with 'keytool -importkeystore -deststoretype PKCS12'.");
                 }
                 throw keys.fault(
                         "filename",
-                        "Cannot open the " + name + " " + file + ": " + e + ". Check its filename and password.");
+                        "Cannot open the " + name + " " + file + ": " + whyNotOpened(e));
             }
+        }
+
+        private static String whyNotOpened(Exception e) {
+            if (e instanceof NoSuchFileException) {
+                return "the file does not exist. Check its filename.";
+            } else if (e instanceof AccessDeniedException) {
+                return "the user " + System.getProperty("user.name") + " may not read it. Check its permissions.";
+            }
+            return e.getCause() instanceof UnrecoverableKeyException
+                    ? "the password is wrong, or the file is damaged. Check its password."
+                    : "it cannot be read as PKCS12 or JKS. Check its filename, and that the file is complete.";
         }
 
         List<String> aliases(Class<? extends KeyStore.Entry> kind) {

@@ -1,6 +1,6 @@
 package dev.outrigger.agent;
 
-import java.nio.file.FileSystemException;
+import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,8 @@ public final class Launcher {
             }
         } catch (SecurityException e) {
             // This may be a tool, so the process goes on.
-            System.err.println(PREFIX + "not started: " + e.getMessage() + " (expected: AllPermission for this jar)");
+            System.err.println(PREFIX + "The agent has not started, because the security manager refuses it: " + e.getMessage()
+                    + ". Grant AllPermission to the agent's jar in the policy file.");
         } catch (RuntimeException | LinkageError e) {
             // If this method threw, the JVM would abort, with a stack trace and perhaps a core dump.
             if (!arguments.areOfExporter() || e instanceof ExporterFileException) {
@@ -50,8 +51,8 @@ public final class Launcher {
     private static void requireNewJava() {
         String java = System.getProperty("java.specification.version").replaceFirst("^1\\.", "");
         if (Integer.parseInt(java) < LOWEST_JAVA) {
-            throw new IllegalStateException("Java: " + java + " (expected: " + LOWEST_JAVA
-                    + " or newer, or no -javaagent option for this jar)");
+            throw new IllegalStateException("The agent needs Java " + LOWEST_JAVA + " or newer, and this process runs on Java " + java
+                    + ". Use a newer Java, or remove the agent's -javaagent option.");
         }
     }
 
@@ -84,7 +85,7 @@ public final class Launcher {
         try {
             if (arguments.length != 2) {
                 throw new IllegalArgumentException(
-                        "check: " + (arguments.length - 1) + " files (expected: check FILE)");
+                        "The command check takes exactly one file. Run: java -jar outrigger-agent.jar check FILE");
             }
             requireNewJava();
             ConfiguredExporter.check(arguments[1], System.getenv(), System.out::println);
@@ -93,18 +94,23 @@ public final class Launcher {
         }
     }
 
-    /** Returns the message of an error, with its first cause if that says more, such as why a file cannot be read. */
+    /** Returns the message of an error, with its first cause if only that says why a file cannot be read. */
     static String describe(Throwable error) {
         String message = String.valueOf(error.getMessage());
         if (error instanceof Error || error.getMessage() == null) {
-            message = error.toString();
+            message = "The agent has failed with " + error + ".";
+            if (error instanceof LinkageError) {
+                message += " Check that its jar is complete, and that this Java has all its standard modules.";
+            }
         }
         Throwable cause = error;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        String kind = cause.getClass().getSimpleName();
-        return cause instanceof FileSystemException && !message.contains(kind) ? message + ": " + kind : message;
+        // The library has its own words for the common errors of files, and refers to the log for the others.
+        return cause instanceof IOException && message.endsWith("The log names that error.")
+                ? message + " [" + cause + "]"
+                : message;
     }
 
     @SuppressWarnings("SystemExitOutsideMain") // Only the two entry points call it.

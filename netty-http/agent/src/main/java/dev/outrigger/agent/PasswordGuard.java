@@ -32,8 +32,8 @@ final class PasswordGuard {
         this.checks = new PasswordChecks(password.isRight());
         Problem basic = Problem.of(
                         401,
-                        "The user name and password of the exporter's file are needed"
-                                + (tokens ? ", or a valid token" : ""))
+                        "Send the user name and password of the exporter's file with Basic authentication"
+                                + (tokens ? ", or a valid token." : "."))
                 .withHeader("WWW-Authenticate", "Basic realm=\"outrigger\", charset=\"UTF-8\"");
         this.refusal = tokens ? basic.withHeader("WWW-Authenticate", "Bearer realm=\"outrigger\"") : basic;
     }

@@ -168,7 +168,7 @@ final class PlatformServer extends ReadOnlyServer {
         if (!strict && !refusalLogged.getAndSet(true)) {
             Agent.LOG.warn(
                     "metrics: the product refuses to let the agent {} ({}). The metrics of all refused MBeans are missing. "
-                            + "Let callers without a user read them, since the agent does not log in",
+                            + "Let callers without a user read them, since the agent does not log in.",
                     attempt,
                     refusal.toString());
         }

@@ -92,7 +92,7 @@ final class ReloadedRules implements Supplier<JmxRules> {
                 logOnce(Launcher.describe(e));
             }
         } else if (current.isEmpty() && version.isPresent()) {
-            logOnce(path + ": The file is gone.");
+            logOnce(path + ": The file is gone. Put it back; no restart is needed.");
         }
         return Duration.ofNanos(nanos.getAsLong() - startNanos).compareTo(file.startDelay()) < 0 ? NONE : file.rules();
     }

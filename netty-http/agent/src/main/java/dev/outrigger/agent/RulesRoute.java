@@ -43,7 +43,7 @@ final class RulesRoute implements Handler {
         if (request.principal().isEmpty() && !isOwnName(request.header("Host").orElse("localhost"))) {
             throw Problem.of(
                             403,
-                            "The rules are not shown under this host name. Use localhost, or add the name to host-names")
+                            "The rules are not shown under this host name. Use localhost, or add the name to host-names.")
                     .asException();
         }
         try {
@@ -51,7 +51,7 @@ final class RulesRoute implements Handler {
                     200, rules.explain(request.query().first(PARAMETER).orElse("")));
         } catch (IllegalArgumentException e) {
             throw Problem.badRequest(
-                            "Query parameter mbeans: expected a pattern of MBeans, as in /rules?mbeans=java.lang:*")
+                            "The query parameter mbeans must be a pattern of MBeans, such as java.lang:type=Memory.")
                     .asException();
         }
     }

@@ -121,7 +121,7 @@ final class YamlMapping {
             if (!(item instanceof ScalarNode scalar)) {
                 throw document.fault(
                         YamlDocument.line(item),
-                        path + key + " (expected: a list of texts; put quotes around a text with ': ' in it)");
+                        "The key '" + path + key + "' needs a list of texts. Put quotes around a text with ': ' in it.");
             }
             texts.add(at(YamlDocument.line(item), () -> parser.apply(scalar.getValue())));
         }
@@ -160,7 +160,7 @@ final class YamlMapping {
 
     /** Returns an error such as {@code kafka.yml:3: httpServer.ssl.mutualTLS (expected: true or false)}. */
     IllegalArgumentException expected(String key, String expected) {
-        return fault(key, path + key + " (expected: " + expected + ")");
+        return fault(key, "The key '" + path + key + "' needs " + expected + ".");
     }
 
     /** Adds a warning, in whole sentences, with file and line of the key. That counts as reading it. */
@@ -220,7 +220,7 @@ final class YamlMapping {
 
     private YamlMapping child(String key, Node node, int start) {
         if (!(node instanceof MappingNode mapping)) {
-            throw document.fault(start, path + key + " (expected: keys with values, and a space after each colon)");
+            throw document.fault(start, "The key '" + path + key + "' needs keys with values, and a space after each colon.");
         }
         return document.mapping(path + key + ".", start, YamlNodes.entries(mapping, document));
     }

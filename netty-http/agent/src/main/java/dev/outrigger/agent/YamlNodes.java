@@ -56,7 +56,7 @@ final class YamlNodes {
                 for (Node merged : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
                     if (!(merged instanceof MappingNode other)) {
                         throw document.fault(
-                                YamlDocument.line(tuple.getKeyNode()), "<< (expected: an alias of a mapping)");
+                                YamlDocument.line(tuple.getKeyNode()), "The key '<<' needs an alias of a mapping.");
                     }
                     addEntries(other, document, all, seen);
                 }

@@ -62,7 +62,8 @@ public final class AccessControl {
 
     private Principal requirePrincipal(RequestHead head, Access access) {
         Principal caller = authenticate(head)
-                .orElseThrow(() -> Problem.of(401, "A valid token is needed")
+                .orElseThrow(() -> Problem.of(401, "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
+                        + " TOKEN', or a client certificate if it uses those.")
                         .withHeader("WWW-Authenticate", challenge)
                         .asException());
         if (!caller.permission().permits(access)) {
@@ -75,15 +76,15 @@ public final class AccessControl {
         boolean basic =
                 head.header("Authorization").orElse("").toLowerCase(Locale.ROOT).startsWith("basic ");
         return basic
-                ? "This password of Basic authentication may only read. Send a token that may write as 'Authorization: Bearer TOKEN'"
-                : "This token may not call this route";
+                ? "This password of Basic authentication may only read. Send a token that may write as 'Authorization: Bearer TOKEN'."
+                : "This token or certificate may only read. Use one that has the permission write.";
     }
 
     private Optional<Principal> authenticate(RequestHead head) {
         try {
             return authenticator.flatMap(a -> a.authenticate(head));
         } catch (RuntimeException | Error e) { // The host's code.
-            LOG.warn("The authenticator failed; the request is treated as anonymous", e);
+            LOG.warn("The host's authenticator has failed, so the request is treated as anonymous.", e);
             return Optional.empty();
         }
     }
@@ -123,7 +124,7 @@ public final class AccessControl {
         }
 
         private static ProblemException refusal(String cause) {
-            String remedy = " to hostNames(...) or the setting host-names, without scheme and port";
+            String remedy = " to hostNames(...) or the setting host-names, without scheme and port.";
             return Problem.of(403, "Requests that write are not taken " + cause + remedy)
                     .asException();
         }

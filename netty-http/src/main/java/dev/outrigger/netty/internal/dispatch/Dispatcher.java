@@ -41,7 +41,7 @@ public record Dispatcher(EndpointTable endpointTable, AccessControl accessContro
                 head,
                 endpoint,
                 route.isPresent() ? route.get().access() : endpoint.routes().access());
-        return route.orElseThrow(() -> Problem.of(405, "Method not allowed")
+        return route.orElseThrow(() -> Problem.of(405, "This path does not take this method. Use one that the Allow header lists.")
                 .withHeader("Allow", endpoint.routes().allow())
                 .asException());
     }
@@ -80,6 +80,7 @@ public record Dispatcher(EndpointTable endpointTable, AccessControl accessContro
                 .with("path", request.path())
                 .cause(cause)
                 .log("Request " + request.requestId() + " to " + request.path() + " failed");
-        return Problem.of(500, "Internal error").toResponse(request.requestId());
+        return Problem.of(500, "The request has failed in the node. Search the node's log for this request_id to"
+                + " find the cause.").toResponse(request.requestId());
     }
 }

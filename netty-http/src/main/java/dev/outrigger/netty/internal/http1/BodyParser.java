@@ -119,12 +119,12 @@ public final class BodyParser {
             byte b = input.readByte();
             if (b == '\n') {
                 if (lineLength == 0 || line[--lineLength] != '\r') {
-                    throw ProtocolErrors.malformed("a chunk line that does not end in CR LF");
+                    throw ProtocolErrors.malformed("each line of a chunk must end in CR LF");
                 }
                 return true;
             }
             if (lineLength == MAX_LINE_BYTES) {
-                throw ProtocolErrors.malformed("a chunk line over " + MAX_LINE_BYTES + " bytes");
+                throw ProtocolErrors.malformed("a line of a chunk must have at most " + MAX_LINE_BYTES + " bytes");
             }
             line[lineLength++] = b;
         }
@@ -151,13 +151,13 @@ public final class BodyParser {
             digits++;
         }
         if (digits == 0 || digits > 8) {
-            throw ProtocolErrors.malformed("a chunk size");
+            throw ProtocolErrors.malformed("the size of a chunk must be a hexadecimal number");
         }
         if (digits < end
                 && !Extensions.VALID
                         .matcher(new String(line, digits, end - digits, ISO_8859_1))
                         .matches()) {
-            throw ProtocolErrors.malformed("a chunk extension");
+            throw ProtocolErrors.malformed("a chunk extension must begin with a semicolon and have no control bytes");
         }
         long size = 0;
         for (int i = 0; i < digits; i++) {
@@ -172,7 +172,7 @@ public final class BodyParser {
 
     private void parseChunkEnd(int end) {
         if (end != 0) {
-            throw ProtocolErrors.malformed("a chunk longer than its size");
+            throw ProtocolErrors.malformed("a chunk must not be longer than its size");
         }
         state = State.CHUNK_SIZE;
     }
@@ -190,7 +190,7 @@ public final class BodyParser {
         }
         boolean wellFormed = colon < end && Ascii.isToken(line, 0, colon) && Ascii.isFieldValue(line, colon + 1, end);
         if (!wellFormed || ++trailerCount > MAX_TRAILERS) {
-            throw ProtocolErrors.malformed("a trailer field");
+            throw ProtocolErrors.malformed("a trailer field must be a name, a colon and a value");
         }
         return false;
     }

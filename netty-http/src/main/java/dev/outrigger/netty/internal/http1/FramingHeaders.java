@@ -91,7 +91,7 @@ public final class FramingHeaders {
         // Clients send an empty value if their target has no authority, as monitors do (RFC 9110, section 7.2).
         hasEmptyHost = from == to;
         if (hasHost || !(hasEmptyHost || Ascii.isHost(bytes, from, to))) {
-            throw ProtocolErrors.malformed("expected exactly one valid Host");
+            throw ProtocolErrors.malformed("it must have exactly one valid Host header");
         }
         hasHost = true;
     }
@@ -132,12 +132,12 @@ public final class FramingHeaders {
     private void parseContentLength(byte[] bytes, int from, int to) {
         // 18 digits fit into a long. The limit for bodies is far lower.
         if (hasContentLength || from == to || to - from > 18) {
-            throw ProtocolErrors.malformed("expected one Content-Length, a number");
+            throw ProtocolErrors.malformed("it must have only one Content-Length, which is a number");
         }
         long length = 0;
         for (int i = from; i < to; i++) {
             if (bytes[i] < '0' || bytes[i] > '9') {
-                throw ProtocolErrors.malformed("expected one Content-Length, a number");
+                throw ProtocolErrors.malformed("it must have only one Content-Length, which is a number");
             }
             length = length * 10 + (bytes[i] - '0');
         }
@@ -155,7 +155,7 @@ public final class FramingHeaders {
         }
         // With another last coding nobody knows where the body ends, which must be a 400 (RFC 9112, section 6.3).
         if (chunked || unknownTransferCoding || !Ascii.equalsIgnoreCase(bytes, last, to, "chunked")) {
-            throw ProtocolErrors.malformed("expected one Transfer-Encoding that ends with chunked");
+            throw ProtocolErrors.malformed("it must have only one Transfer-Encoding, which ends with chunked");
         }
         chunked = last == from;
         unknownTransferCoding = !chunked;
@@ -165,14 +165,14 @@ public final class FramingHeaders {
     void finish(boolean version10, boolean safeMethod) {
         boolean encoded = chunked || unknownTransferCoding;
         if (encoded && (hasContentLength || version10)) {
-            throw ProtocolErrors.malformed("Transfer-Encoding with Content-Length, or in HTTP/1.0");
+            throw ProtocolErrors.malformed("it must not have Transfer-Encoding with Content-Length, or in HTTP/1.0");
         }
         if (unknownTransferCoding) {
             throw ProtocolErrors.unknownTransferCoding();
         }
         // Host protects requests that write against DNS rebinding, so these must name one.
         if ((!version10 && !hasHost) || (hasEmptyHost && !safeMethod)) {
-            throw ProtocolErrors.malformed("expected exactly one valid Host");
+            throw ProtocolErrors.malformed("it must have exactly one valid Host header");
         }
         keepAlive = !closeRequested && (!version10 || keepAliveRequested);
         continueExpected &= !version10;

@@ -94,7 +94,7 @@ public final class RequestParser {
         input.readBytes(bytes, head.length(), count);
         head.grow(count);
         if (scanned == 0 && !Ascii.isToken(bytes, 0, 1)) {
-            throw ProtocolErrors.malformed("it does not begin with a method");
+            throw ProtocolErrors.malformed("it must begin with a method, such as GET");
         }
         int end = head.length();
         // With a loop over single bytes here, the JIT compiler would compile the whole parser early, and twice.
@@ -123,7 +123,7 @@ public final class RequestParser {
         }
         if (emptyLineBytes == 1 && input.isReadable()) {
             if (input.readByte() != '\n') {
-                throw ProtocolErrors.malformed("it does not begin with a method");
+                throw ProtocolErrors.malformed("it must begin with a method, such as GET");
             }
             emptyLineBytes = 2;
         }
@@ -152,7 +152,7 @@ public final class RequestParser {
         int start = lineStart;
         int end = lineFeed - 1;
         if (end < start || bytes[end] != '\r') {
-            throw ProtocolErrors.malformed("a line that does not end in CR LF");
+            throw ProtocolErrors.malformed("each line must end in CR LF");
         }
         lineStart = lineFeed + 1;
         if (headerStart == 0) {
@@ -172,13 +172,13 @@ public final class RequestParser {
         int targetStart = methodEnd + 1;
         int targetEnd = methodEnd < 0 ? -1 : indexOf(bytes, (byte) ' ', targetStart, end);
         if (targetEnd < 0 || !Ascii.isToken(bytes, start, methodEnd)) {
-            throw ProtocolErrors.malformed("a request line that is not method, target, version");
+            throw ProtocolErrors.malformed("its first line must be a method, a target and a version");
         }
         if (targetEnd - targetStart > MAX_TARGET_BYTES) {
             throw ProtocolErrors.targetTooLong(MAX_TARGET_BYTES);
         }
         if (!Ascii.isTarget(bytes, targetStart, targetEnd)) {
-            throw ProtocolErrors.malformed("the request target");
+            throw ProtocolErrors.malformed("its target must be a path, with special characters percent-encoded");
         }
         int minorVersion = parseMinorVersion(bytes, targetEnd + 1, end);
         parseTarget(parseMethod(bytes, start, methodEnd), minorVersion, bytes, targetStart, targetEnd);
@@ -220,7 +220,7 @@ public final class RequestParser {
                 && bytes[from + 6] == '.'
                 && isDigit(bytes[from + 7]);
         if (!wellFormed) {
-            throw ProtocolErrors.malformed("the version in the request line");
+            throw ProtocolErrors.malformed("its first line must end with a version, such as HTTP/1.1");
         }
         if (bytes[from + 5] != '1') {
             throw ProtocolErrors.unknownVersion();
@@ -259,7 +259,7 @@ public final class RequestParser {
             path++;
         }
         if (authority >= end || !Ascii.isHost(bytes, authority, path)) {
-            throw ProtocolErrors.malformed("the request target");
+            throw ProtocolErrors.malformed("its target must be a path, with special characters percent-encoded");
         }
         return path;
     }
@@ -270,7 +270,7 @@ public final class RequestParser {
         // before the
         // colon. Neither name is a token.
         if (colon < 0 || !Ascii.isToken(bytes, start, colon)) {
-            throw ProtocolErrors.malformed("a header line that is not name, colon, value");
+            throw ProtocolErrors.malformed("each header line must be a name, a colon and a value");
         }
         int valueStart = colon + 1;
         int valueEnd = end;
@@ -281,7 +281,7 @@ public final class RequestParser {
             valueEnd--;
         }
         if (!Ascii.isFieldValue(bytes, valueStart, valueEnd)) {
-            throw ProtocolErrors.malformed("a control byte in a header value");
+            throw ProtocolErrors.malformed("a header value must not have control bytes");
         }
         if (head.fieldCount() == MAX_FIELDS) {
             throw ProtocolErrors.headerTooLarge(MAX_FIELDS + " fields");

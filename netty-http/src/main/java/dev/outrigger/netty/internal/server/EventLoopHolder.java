@@ -30,13 +30,14 @@ public record EventLoopHolder(
      */
     public static EventLoopHolder shared(EventLoopGroup group) {
         if (group.isShuttingDown()) {
-            throw new SidecarStartException("event loops: shut down (expected: the host's "
-                    + group.getClass().getSimpleName() + " runs until the sidecar is closed)");
+            throw new SidecarStartException("The host's " + group.getClass().getSimpleName()
+                    + " is shut down. Give the sidecar event loops that run until it is closed.");
         }
         EventLoop loop = group.next();
         if (loop.inEventLoop()) {
             throw new SidecarStartException(
-                    "event loops: start() is called on one of them (expected: another thread, since it waits for them)");
+                    "The sidecar cannot start on one of its own event loops, since it waits for them."
+                            + " Call start() on another thread.");
         }
         EventTransport transport = NettyThread.call(() -> EventTransport.of(loop));
         // The first task starts the thread of the loop, which must not inherit from ours that it is a daemon.

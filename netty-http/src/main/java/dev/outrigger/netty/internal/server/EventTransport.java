@@ -64,7 +64,8 @@ public enum EventTransport {
                 return NioServerDomainSocketChannel.class;
             } catch (NoClassDefFoundError e) {
                 throw new SidecarStartException(
-                        "netty-transport: no Unix domain sockets (expected: 4.1.110 or newer, or epoll)", e);
+                        "This version of netty-transport has no Unix domain sockets. Update Netty to 4.1.110"
+                                + " or newer, or use its epoll transport.", e);
             }
         }
 
@@ -108,7 +109,7 @@ public enum EventTransport {
 
     private static SidecarStartException unsupported(EventLoop loop) {
         return new SidecarStartException(
-                "event loop: " + loop.getClass().getName() + " (expected: one for epoll or NIO)");
+                "The sidecar cannot run on a " + loop.getClass().getName() + ". Give it event loops for epoll or NIO.");
     }
 
     /** Returns a group of one event loop. */

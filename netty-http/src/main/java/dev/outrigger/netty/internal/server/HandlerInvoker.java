@@ -82,13 +82,13 @@ final class HandlerInvoker {
     }
 
     static Response busyResponse(RequestHead head) {
-        return Problem.busy("Too many requests at once", 1).toResponse(head.requestId());
+        return Problem.busy("The node is busy with too many requests. Try again in a second.", 1).toResponse(head.requestId());
     }
 
     /** This response has no audit event, since nothing was changed. */
     private static Response logFullResponse(RequestHead head) {
         String error = "The log of the node is blocked or slow, and too many requests wait for it. Nothing was changed."
-                + " Check what receives the log, then try again";
+                + " Check what receives the log, then try again.";
         return Problem.busy(error, 1).toResponse(head.requestId());
     }
 

@@ -1,11 +1,12 @@
 package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.netty.SidecarStartException;
+import dev.outrigger.text.IoCause;
 import io.netty.channel.ChannelFuture;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
-import java.nio.file.FileSystemException;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Optional;
 
 /** One address of a server, with its connections. Any thread may use it, except for what {@link #connections} returns. */
@@ -49,7 +50,7 @@ final class HttpListener {
         ChannelFuture bound = channel.bind(address, initializer, context.connections());
         if (!bound.isSuccess()) {
             channel.close();
-            throw cannotListen(config, "an address of this machine and a free port", bound.cause());
+            throw cannotListen(config, whyNoPort(bound.cause()), bound.cause());
         }
         return new HttpListener(context, initializer, channel, bound.channel().localAddress(), Optional.empty());
     }
@@ -66,17 +67,47 @@ final class HttpListener {
         } catch (IOException | RuntimeException e) {
             file.delete();
             channel.close();
-            throw cannotListen(config, "a path in an existing directory, which no other process uses", e);
+            throw cannotListen(config, whyNoSocket(e), e);
         }
         return new HttpListener(
                 context, initializer, channel, UnixDomainSocketAddress.of(socket.file()), Optional.of(file));
     }
 
-    private static SidecarStartException cannotListen(ListenerConfig config, String expected, Throwable cause) {
-        // The message of such an exception is often only a path.
-        String reason = cause instanceof FileSystemException ? cause.toString() : cause.getMessage();
-        return new SidecarStartException(
-                "listen: " + config.address() + " (expected: " + expected + "): " + reason, cause);
+    private static SidecarStartException cannotListen(ListenerConfig config, String reason, Throwable cause) {
+        return new SidecarStartException("Cannot listen on " + config.address() + ": " + reason, cause);
+    }
+
+    /** Java has one exception for all causes, and the text of the system may be in another language. */
+    static String whyNoPort(Throwable cause) {
+        String text = String.valueOf(cause.getMessage());
+        if (text.contains("already in use")) {
+            return "the port is in use. Stop the process that listens there, or set another port.";
+        } else if (text.contains("assign requested address") || text.contains("Address not available")) {
+            return "this machine does not have that address. Set address to one that it has.";
+        } else if (text.contains("Permission denied")) {
+            return "this user may not open the port. Set a port of 1024 or higher that the system allows.";
+        } else if (cause instanceof UnsupportedAddressTypeException) {
+            return "this JVM has no IPv6. Set an IPv4 address.";
+        }
+        IoCause known = IoCause.of(cause);
+        return known == IoCause.OPEN_FILES
+                ? known.clause() + ". " + known.remedy()
+                : "the system reports " + cause + ". Check that the port is free, that this user may open it, and that this machine has"
+            + " the address.";
+    }
+
+    private static String whyNoSocket(Exception failure) {
+        if (failure instanceof SocketFile.TakenException) {
+            return String.valueOf(failure.getMessage());
+        }
+        IoCause cause = IoCause.of(failure);
+        if (cause == IoCause.MISSING) {
+            return "the directory of the socket does not exist. Create it, or correct the path.";
+        }
+        // The other causes of a SocketException speak of a connection.
+        return cause == IoCause.UNKNOWN || cause == IoCause.BROKEN
+                ? "the system reports " + failure + ". Check that the file system of that directory can have sockets."
+                : cause.clause() + ". " + cause.remedy();
     }
 
     /** Returns the address, with the port that the system chose if it was set to 0. */

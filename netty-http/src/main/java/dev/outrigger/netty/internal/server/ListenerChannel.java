@@ -98,7 +98,7 @@ public final class ListenerChannel {
             acceptedChannels.spares.close();
             if (!closing) {
                 LOG.warn(
-                        "The sidecar no longer answers at {}, since the host has shut down its event loops (expected: it closes the sidecar first)",
+                        "The sidecar no longer answers at {}, since the host has shut down its event loops. The host must close the sidecar first.",
                         registration.channel().localAddress());
             }
         });

@@ -5,6 +5,7 @@ import dev.outrigger.log.LogEntry;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
 import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.text.Sentences;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -24,17 +25,27 @@ public final class RateLimitedWarnings {
 
     /** The kinds of warnings. */
     enum Kind {
-        ADDRESS_NOT_ALLOWED("A connection was refused: the client's address is not on the allowlist"),
-        PLAIN_TEXT_ON_TLS_PORT("A connection was refused: the client does not use TLS, and this port requires it"),
-        TLS_ON_PLAIN_TEXT_PORT("A connection was refused: the client uses TLS, and this port does not"),
-        HANDSHAKE_FAILED("A TLS handshake failed"),
-        CERTIFICATE_NOT_TRUSTED("A connection was closed: the client's certificate is not trusted any more"),
-        ACCEPT_FAILED("A connection could not be accepted");
+        ADDRESS_NOT_ALLOWED("A connection was refused: the client's address is not on the allowlist",
+                "If it should have access, add it to allowed-addresses, or to allow(...) of its listener."),
+        PLAIN_TEXT_ON_TLS_PORT("A connection was refused: the client does not use TLS, and this port requires it",
+                "Use https:// in the client."),
+        TLS_ON_PLAIN_TEXT_PORT("A connection was refused: the client uses TLS, and this port does not",
+                "Use http:// in the client, or set certificate-file and key-file."),
+        HANDSHAKE_FAILED("A TLS handshake failed",
+                "Check that the client trusts this node's certificate, that both share a protocol and"
+                + " a cipher, and that the client sends a trusted certificate if one is required."),
+        CERTIFICATE_NOT_TRUSTED("A connection was closed: the client's certificate is not trusted any more",
+                "It has expired, or its authority was removed. Give the client a new certificate."),
+        ACCEPT_FAILED("A connection could not be accepted",
+                "If too many files are open, raise the limit of the process (ulimit -n). The node"
+                + " tries again by itself.");
 
         private final String message;
+        private final String remedy;
 
-        Kind(String message) {
+        Kind(String message, String remedy) {
             this.message = message;
+            this.remedy = remedy;
         }
     }
 
@@ -78,7 +89,9 @@ public final class RateLimitedWarnings {
                 .with("client", client)
                 .with("detail", detail)
                 .with("suppressed_since_last", last == null ? 0 : last.suppressedCount)
-                .log(kind.message + (client == null ? "" : ": " + client) + (detail.isEmpty() ? "" : ": " + detail));
+                .log(Sentences.join(
+                        kind.message + (client == null ? "" : ": " + client) + (detail.isEmpty() ? "" : ": " + detail),
+                        kind.remedy));
         LastWarning latest = new LastWarning();
         latest.loggedAtNanos = now;
         lastWarnings.put(kind, latest);

@@ -172,7 +172,7 @@ final class ResponseWriter {
     }
 
     private void sendTooManyLongLived() {
-        send(Problem.busy("Too many requests wait at once", 1)
+        send(Problem.busy("Too many streams and waiting requests are open. Close some, or try again later.", 1)
                 .toResponse(parser.head().requestId()));
     }
 

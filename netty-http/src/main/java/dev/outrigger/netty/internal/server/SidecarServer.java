@@ -160,7 +160,7 @@ public final class SidecarServer {
         });
         if (!closed && !eventLoop.isShuttingDown()) {
             LOG.warn(
-                    "Connections may still be open: the event loop did not close them within 1 s. Perhaps a handler blocks it");
+                    "Connections may still be open: the event loop did not close them within 1 s. Look in a thread dump for a handler that blocks it.");
         }
         // A shared event loop continues to run. This waits until it has closed the connections, which needs the worker
         // pools.

@@ -30,6 +30,7 @@ final class SocketFile {
     private static final Log LOG = Log.of("outrigger.http");
     private static final int TYPE_MASK = 0170000;
     private static final int SOCKET_TYPE = 0140000;
+    private static final String IN_USE_REMEDY = " Stop that process, or choose another path.";
 
     private final BindAddress.UnixSocket address;
     private final Path path;
@@ -72,11 +73,11 @@ final class SocketFile {
     private static LockFile lock(Path file) throws IOException {
         Optional<LockFile> lock = LockFile.tryLock(file);
         if (lock.isEmpty()) {
-            throw new IOException("another process starts to listen on it");
+            throw new TakenException("another process starts to listen on it." + IN_USE_REMEDY);
         }
         if (lock.get().isDeleted()) {
             lock.get().close();
-            throw new IOException("another process has just started to listen on it");
+            throw new TakenException("another process has just started to listen on it." + IN_USE_REMEDY);
         }
         return lock.get();
     }
@@ -87,10 +88,10 @@ final class SocketFile {
         }
         int mode = (int) Files.getAttribute(path, "unix:mode", NOFOLLOW_LINKS);
         if ((mode & TYPE_MASK) != SOCKET_TYPE) {
-            throw new IOException("this file is no socket");
+            throw new TakenException("a file that is no socket has this path. Choose another path, or move that file away.");
         }
         if (isAnswered()) {
-            throw new IOException("another process listens on it");
+            throw new TakenException("another process listens on it." + IN_USE_REMEDY);
         }
     }
 
@@ -121,7 +122,18 @@ final class SocketFile {
                 Files.delete(path);
             }
         } catch (IOException e) {
-            LOG.warn("The socket file could not be deleted: " + path, e);
+            LOG.warn("Cannot delete the socket file {}. The next start replaces it if it may write to the"
+                    + " directory.", path, e);
+        }
+    }
+
+    /** Something else has the path. The message says what, and what to do. */
+    static final class TakenException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        TakenException(String message) {
+            super(message);
         }
     }
 }

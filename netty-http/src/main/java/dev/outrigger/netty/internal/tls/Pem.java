@@ -34,7 +34,8 @@ public final class Pem {
     private static final Log LOG = Log.of("outrigger.files");
     private static final String BEGIN = "-----BEGIN ";
     private static final String ENCRYPTED =
-            "the private key is encrypted (expected: an unencrypted key, or a key store)";
+            "The private key is encrypted. Use a key store, or decrypt it with 'openssl pkey'"
+                    + " into a file that only the user of this process can read.";
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
     private static final Map<String, String> SIGNATURE_ALGORITHMS =
@@ -62,7 +63,7 @@ public final class Pem {
                 certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.der)));
             } catch (CertificateException e) {
                 throw new UnusableFileException(
-                        block.place + "the certificate is damaged (expected: all its lines)", e);
+                        block.place + "The certificate is damaged. Copy it again, with all its lines.", e);
             }
         }
         return certificates;
@@ -103,11 +104,11 @@ public final class Pem {
                 } else if (!line.startsWith("#")) {
                     boolean encrypted = i + 1 < lines.size() && lines.get(i + 1).startsWith("Proc-Type:");
                     faults.add(
-                            place + (encrypted ? ENCRYPTED : "the block is damaged (expected: Base64, then -----END)"));
+                            place + (encrypted ? ENCRYPTED : "The PEM block is damaged or cut off. Copy it again, from -----BEGIN to -----END."));
                 }
             }
             if (line.contains("B\0E\0G\0I\0N")) {
-                faults.add(place + TypedText.fault(line).orElseThrow());
+                faults.add(place + "The line has " + TypedText.fault(line).orElseThrow());
             }
             offset += line.length() + 1;
         }
@@ -115,11 +116,11 @@ public final class Pem {
             String label = labels.replaceFirst(".*\\?", "");
             throw new UnusableFileException(
                     faults.isEmpty()
-                            ? file + " has no " + label.toLowerCase(Locale.ROOT) + " (expected: " + BEGIN + label
-                                    + "-----)"
+                            ? "Found no " + label.toLowerCase(Locale.ROOT) + " in " + file + ": no line is " + BEGIN
+                                    + label + "-----. Check that it is the right file, and in the PEM format."
                             : faults.get(0));
         }
-        faults.forEach(fault -> LOG.warn("{}. It is skipped", fault));
+        faults.forEach(fault -> LOG.warn("A part of a PEM file is skipped. {}", fault));
         return blocks;
     }
 
@@ -127,7 +128,7 @@ public final class Pem {
         try {
             return Base64.getMimeDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw new UnusableFileException(place + "the block is not Base64 (expected: all its characters)");
+            throw new UnusableFileException(place + "The PEM block is not valid Base64. Copy it again, with all its characters.");
         }
     }
 

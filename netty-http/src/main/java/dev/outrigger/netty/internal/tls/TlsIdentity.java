@@ -7,9 +7,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.Key;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -52,8 +54,8 @@ public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {
                     }
                 }
             }
-            throw new UnusableFileException("the private key is damaged or belongs to another certificate"
-                    + " (expected: the key of the server's certificate)");
+            throw new UnusableFileException("The private key belongs to another certificate, or is damaged. Install the"
+                    + " certificate and the key that were made together.");
         });
     }
 
@@ -65,8 +67,9 @@ public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {
     public static TlsIdentity keyStoreFile(Path file, char[] password, String alias) {
         return new TlsIdentity(List.of(file), contents -> {
             KeyStore store = load(contents.get(0), password);
-            if (!(store.getKey(alias, password) instanceof PrivateKey key)) {
-                throw new UnusableFileException("alias: '" + alias + "' (expected: the alias of a private key)");
+            if (!(key(store, alias, password) instanceof PrivateKey key)) {
+                throw new UnusableFileException("The key store has no private key with the alias '" + alias
+                        + "'. Use an alias that 'keytool -list' shows as a PrivateKeyEntry.");
             }
             return keyManagers(
                     key,
@@ -77,11 +80,34 @@ public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {
         });
     }
 
-    static KeyStore load(byte[] content, char @Nullable [] password) throws GeneralSecurityException, IOException {
+    static KeyStore load(byte[] content, char @Nullable [] password) throws GeneralSecurityException {
         // The JDK reads JKS files with this type too.
         KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(new ByteArrayInputStream(content), password);
+        try {
+            store.load(new ByteArrayInputStream(content), password);
+        } catch (IOException e) {
+            throw new UnusableFileException(
+                    e.getCause() instanceof UnrecoverableKeyException
+                            ? "The password does not open the key store. Check the password; if it is right, the file is damaged."
+                            : "The key store is damaged, or is neither PKCS #12 nor JKS. Check that it is the right file.",
+                    e);
+        }
         return store;
+    }
+
+    private static @Nullable Key key(KeyStore store, String alias, char[] password) throws GeneralSecurityException {
+        try {
+            return store.getKey(alias, password);
+        } catch (UnrecoverableKeyException e) {
+            throw wrongKeyPassword(e);
+        }
+    }
+
+    private static UnusableFileException wrongKeyPassword(UnrecoverableKeyException e) {
+        return new UnusableFileException(
+                "The password does not open a private key in the key store. Check it, and give the key and the store"
+                        + " the same password.",
+                e);
     }
 
     public static TlsIdentity keyStore(KeyStore store, char[] password) {
@@ -95,7 +121,8 @@ public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {
                 .map(certificate -> certificate.getSubjectX500Principal().toString())
                 .toList();
         if (!skipped.isEmpty()) {
-            LOG.warn("{}: not in the chain of the server's certificate, and not sent: {}", file, skipped);
+            LOG.warn("{} has certificates that are not in the chain of the server's certificate, and are"
+                    + " not sent: {}. Remove them, or add the certificate that links them to the chain.", file, skipped);
         }
         return chain;
     }
@@ -125,10 +152,15 @@ public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {
             }
         }
         if (expiry.equals(Instant.MAX)) {
-            throw new UnusableFileException("no private key in the key store");
+            throw new UnusableFileException("The key store has no private key. Use the store with the server's key and"
+                    + " certificate, not a trust store.");
         }
         KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        managers.init(store, password);
+        try {
+            managers.init(store, password);
+        } catch (UnrecoverableKeyException e) {
+            throw wrongKeyPassword(e);
+        }
         return new Keys(managers, start, expiry);
     }
 }

@@ -70,7 +70,8 @@ public final class TlsSource {
             TlsAlgorithms algorithms,
             InstantSource clock) {
         if (certificateRequired && trust.isEmpty()) {
-            throw new IllegalArgumentException("tls: requireClientCertificate() (expected: trustClients() with it)");
+            throw new IllegalArgumentException("Client certificates are required, but no authority is trusted. Call"
+                    + " trustClients(...) together with requireClientCertificate().");
         }
         List<Path> identityFiles = identity.files();
         List<Path> files = new ArrayList<>(identityFiles);
