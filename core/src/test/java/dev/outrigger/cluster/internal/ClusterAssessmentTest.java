@@ -38,7 +38,7 @@ class ClusterAssessmentTest {
     }
 
     private static Optional<PeerHealth> refusing(String reason) {
-        return Optional.of(new PeerHealth(true, Optional.empty(), Optional.of(reason)));
+        return Optional.of(new PeerHealth(true, Optional.empty(), Optional.of(new PeerFault(reason, "Wait."))));
     }
 
     private ClusterHealth result() {

@@ -2,11 +2,11 @@ package dev.outrigger.cluster.internal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.HealthStatus;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.secrets.SecretValue;
@@ -14,12 +14,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.security.cert.CertificateExpiredException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,19 +88,23 @@ class PeerCheckTest {
 
     @ParameterizedTest
     @CsvSource({
-        "HTTP/1.1 200 OK, online, its summary cannot be read",
-        "HTTP/1.0 200, online, its summary cannot be read",
-        "HTTP/1.1 401 Unauthorized, online, answers 401",
-        "HTTP/1.1 403 Forbidden, online, answers 403",
-        "HTTP/1.1 404 Not Found, online, answers 404",
-        "HTTP/1.1 503 Service Unavailable, answered 503, answers 503"
+        "HTTP/1.1 200 OK, HEALTHY, this node cannot read its answer, no proxy changes",
+        "HTTP/1.0 200, HEALTHY, this node cannot read its answer, no proxy changes",
+        "HTTP/1.1 401 Unauthorized, HEALTHY, does not accept this node's credentials (401), Give this node a token",
+        "HTTP/1.1 403 Forbidden, HEALTHY, denies this node access (403), read permission",
+        "HTTP/1.1 404 Not Found, HEALTHY, has no route /cluster/summary (404), path prefix",
+        "HTTP/1.1 503 Service Unavailable, UNHEALTHY, fails with status 503, overload"
     })
-    void aPeerThatTellsNoHealthMayBeReachable(String statusLine, String verdict, String refusal) throws Exception {
+    void aPeerThatTellsNoHealthMayBeReachable(String statusLine, HealthStatus verdict, String cause, String action)
+            throws Exception {
         CompletableFuture<String> asked = answer(statusLine + "\r\n\r\n");
         PeerCheck check = check("", PeerCredentials.none());
         HealthResult result = check.check();
-        assertThat(result.message().orElse("online")).isEqualTo(verdict);
-        assertThat(check.latest()).isEqualTo(new PeerHealth(true, Optional.empty(), Optional.of(refusal)));
+        assertThat(result.status()).isEqualTo(verdict);
+        PeerFault fault = check.latest().refusal().orElseThrow();
+        assertThat(check.latest()).isEqualTo(new PeerHealth(true, Optional.empty(), Optional.of(fault)));
+        assertThat(fault.cause()).endsWith(cause);
+        assertThat(fault.action()).contains(action);
         asked.join();
     }
 
@@ -124,21 +131,47 @@ class PeerCheckTest {
         CompletableFuture<String> asked = answer("HTTP/1.1 200 OK\r\n\r\npong");
         assertThat(check.check()).isEqualTo(HealthResult.healthy());
         assertThat(asked.join()).startsWith("GET /ping ").doesNotContain("X: b");
-        assertThat(check.latest().refusal()).hasValue("this node has no token for it");
+        assertThat(check.latest().refusal()).hasValue(PeerFault.NO_TOKEN);
     }
 
     @ParameterizedTest
     @CsvSource({"SSH-2.0-OpenSSH", "HTTP/1.1 200OK", "''"})
     void whatIsNoHttpIsAFailure(String line) throws Exception {
         CompletableFuture<String> asked = answer(line + "\r\n\r\n");
-        assertThatThrownBy(() -> check("", PeerCredentials.none()).check()).hasMessage("no HTTP answer");
+        assertThat(check("", PeerCredentials.none()).check().message().orElseThrow())
+                .startsWith("The member does not answer, because its port sends no complete HTTP answer.");
         asked.join();
+    }
+
+    @Test
+    void aClosedPortIsAFailureThatIsNamedWithItsRemedy() throws Exception {
+        PeerCheck check = check("", PeerCredentials.none());
+        peer.close();
+
+        assertThat(check.check().message().orElseThrow())
+                .startsWith("The member does not answer, because the connection is refused. Start the member.");
+        assertThat(check.lastFailure().cause()).isEqualTo("the connection is refused");
+    }
+
+    @Test
+    void nobodyIsToldToStartAMemberThatIsSlowOrHasABadCertificate() {
+        IOException untrusted = new SSLHandshakeException("canary");
+        untrusted.initCause(new CertificateExpiredException("canary"));
+
+        assertThat(PeerFault.of(new SocketTimeoutException("canary"))).isEqualTo(PeerFault.TIMEOUT);
+        assertThat(PeerFault.of(untrusted).explainSilence())
+                .contains("does not accept its certificate", "must not have expired")
+                .doesNotContain("Start", "canary");
+        assertThat(PeerFault.of(new SSLHandshakeException("canary")).explainSilence())
+                .contains("the TLS handshake has failed", "client certificate")
+                .doesNotContain("Start", "canary");
     }
 
     @Test
     void anEndlessLineIsNotReadToItsEnd() throws Exception {
         CompletableFuture<String> asked = answer("x".repeat(10_000_000));
-        assertThatThrownBy(() -> check("", PeerCredentials.none()).check()).hasMessage("no HTTP answer");
+        assertThat(check("", PeerCredentials.none()).check().message().orElseThrow())
+                .startsWith("The member does not answer, because its port sends no complete HTTP answer.");
         asked.join();
     }
 
@@ -148,26 +181,14 @@ class PeerCheckTest {
                 answer("HTTP/1.1 200 OK\r\nContent-Length: 1000000000\r\n\r\n" + "{".repeat(1_000));
         PeerCheck check = check("", PeerCredentials.none());
         assertThat(check.check()).isEqualTo(HealthResult.healthy());
-        assertThat(check.latest().refusal()).hasValue("its summary cannot be read");
+        assertThat(check.latest().refusal()).hasValue(PeerFault.UNREADABLE);
         asked.join();
-    }
-
-    @Test
-    void aClosedPortIsAFailure() throws IOException {
-        peer.close();
-        assertThatThrownBy(() -> check("", PeerCredentials.none()).check()).hasMessage("Connection refused");
     }
 
     @Test
     void aCheckThatHangsEndsWithAnInterrupt() throws Exception {
         PeerCheck check = check("", PeerCredentials.none());
-        Thread asking = new Thread(() -> {
-            try {
-                check.check();
-            } catch (IOException expected) {
-                // The interrupt has closed the channel.
-            }
-        });
+        Thread asking = new Thread(check::check);
         asking.start();
         try (Socket accepted = peer.accept()) {
             assertThat(accepted.getInputStream().read()).isEqualTo('G');
