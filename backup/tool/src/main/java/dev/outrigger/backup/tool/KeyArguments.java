@@ -78,7 +78,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
 
     private static Signing signingOf(List<KeyFile.Content> files) {
         List<SigningKeyFile> keys = new ArrayList<>();
-        files.forEach(file -> keys.add(new SigningKeyFile(name("the key", keys.size(), files.size()), file)));
+        files.forEach(file -> keys.add(new SigningKeyFile(files.size() == 1 ? "the key" : name("key", keys.size(), files.size()), file)));
         return new Signing(keys, false, SIGNING_KEY, "leave out " + SIGNING_KEY);
     }
 

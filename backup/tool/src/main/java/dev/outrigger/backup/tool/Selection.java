@@ -58,7 +58,7 @@ final class Selection {
     private static String lacking(ManifestTable failed) {
         return Sentences.join(
                 "The backup is partial: it lacks table '" + failed.name() + "', which failed when the backup was made",
-                "The error was: " + failed.error().orElseThrow());
+                "The error was: \"" + failed.error().orElseThrow() + "\"");
     }
 
     /** People also copy the name from that of a file. */

@@ -53,10 +53,10 @@ class CommandLineTest extends ToolTestBase {
             list s3://user:hunter2@bucket                | USAGE     | bucket
             list s3://bucket --s3-endpoint=me:hunter2@s3 | USAGE     | --s3-endpoint
             list my backups                              | USAGE     | quotes
-            list backups --signing-key hunter2           | USAGE     | unknown option: --signing-key.
-            list backups --signing-key=hunter2           | USAGE     | unknown option: --signing-key.
-            list backups --signing-key-file hunter2      | USAGE     | No such file
-            repair backups b1                            | USAGE     | unknown command
+            list backups --signing-key hunter2           | USAGE     | no option --signing-key.
+            list backups --signing-key=hunter2           | USAGE     | no option --signing-key.
+            list backups --signing-key-file hunter2      | USAGE     | does not exist
+            repair backups b1                            | USAGE     | no command repair
             verify backups                               | USAGE     | ID
             extract backups b1                           | USAGE     | --to
             extract backups b1 --to s3://bucket/x        | USAGE     | a URL
@@ -86,7 +86,7 @@ class CommandLineTest extends ToolTestBase {
                     .anyMatch(row -> row.startsWith("| " + code.number() + " |") && row.contains(code.meaning()));
         }
         assertThat(run("extract --help").succeeded().out()).contains("--to", "--signing-key-file");
-        assertThat(Run.in(home).failed(ExitCode.USAGE, "no command").out()).isEqualTo(help);
+        assertThat(Run.in(home).failed(ExitCode.USAGE, "No command").out()).isEqualTo(help);
     }
 
     @Test
@@ -131,7 +131,7 @@ class CommandLineTest extends ToolTestBase {
 
         assertThat(printTo(closed)).isEqualTo(new Run(141, "", ""));
         try (OutputStream out = Files.newOutputStream(full, StandardOpenOption.WRITE)) {
-            printTo(out).failed(ExitCode.TARGET, "the output cannot be written");
+            printTo(out).failed(ExitCode.TARGET, "The output cannot be written: the disk is full.");
         }
     }
 

@@ -102,7 +102,7 @@ class EncryptionTest extends ToolTestBase {
         assertThat(run("verify backups b1 --identity-file second" + WITH_KEY)
                         .succeeded()
                         .out())
-                .contains("is intact", home.resolve("first").toString(), "skipped: line 4", "skipped: line 1")
+                .contains("is intact", home.resolve("first").toString(), "2 of 2): line 4", "1 of 2): line 1")
                 .doesNotContain("QQQQ");
         run("verify backups b1 --identity-file second").failed(ExitCode.USAGE, "another type", "line 1");
     }
@@ -144,7 +144,7 @@ class EncryptionTest extends ToolTestBase {
 
         Run run = run("list backups --verbose" + WITH_KEY + " --identity-file second");
 
-        assertThat(run.failed(ExitCode.USAGE, "--identity-file (2 of 2): ", words)
+        assertThat(run.failed(ExitCode.USAGE, "(--identity-file 2 of 2): ", words)
                         .err())
                 .doesNotContain(line);
     }

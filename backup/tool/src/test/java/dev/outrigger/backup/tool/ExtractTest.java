@@ -42,6 +42,14 @@ class ExtractTest extends ToolTestBase {
     }
 
     @Test
+    void theOutputNamesTheDirectoryThatHasTheFilesOfATableWithOneShard() throws Exception {
+        backups.small("b1");
+
+        assertThat(run("extract backups b1 --to all").succeeded().out())
+                .contains(home + "/all/users/0\n", home + "/all/orders (with a subdirectory for each shard)\n");
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void aDirectoryThatIsSetUpForAGroupGetsFilesThatTheGroupCanRead() throws Exception {
         backups.small("b1");
@@ -143,7 +151,7 @@ class ExtractTest extends ToolTestBase {
 
         run("verify backups b1").succeeded();
         run("extract backups b1 --to out")
-                .failed(ExitCode.TARGET, "cannot be written", "says nothing about the backup");
+                .failed(ExitCode.TARGET, "Cannot write to", "says nothing about the backup");
         assertThat(tree("out")).isEmpty();
     }
 

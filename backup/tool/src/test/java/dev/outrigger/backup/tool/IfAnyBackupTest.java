@@ -30,7 +30,7 @@ class IfAnyBackupTest extends ChoiceTestBase {
 
     @Test
     void aNamedBackupMustExist() {
-        tool(INIT + " b1").failed(ExitCode.NOT_FOUND, "ID: 'b1'");
+        tool(INIT + " b1").failed(ExitCode.NOT_FOUND, "There is no backup 'b1'");
     }
 
     @Test
@@ -76,7 +76,7 @@ class IfAnyBackupTest extends ChoiceTestBase {
         backup("b1");
 
         remove("b1-cluster-metadata.json");
-        refused(ExitCode.DAMAGED, "the file is missing");
+        refused(ExitCode.DAMAGED, "of backup b1 is missing");
         remove(".*\\.index");
         refused(ExitCode.DAMAGED, "manifests are missing, such as shard-0-users-b1.tar.zst");
         remove(".*");
@@ -114,6 +114,6 @@ class IfAnyBackupTest extends ChoiceTestBase {
 
         Files.writeString(home.resolve("key"), "not the key of these backups");
         variables.put("OUTRIGGER_BACKUP_SIGNING_KEY_FILE", "key");
-        refused(ExitCode.SIGNATURE, "the lock of the unfinished backup", "OUTRIGGER_BACKUP_SIGNING_KEY_FILE");
+        refused(ExitCode.SIGNATURE, "The lock of the unfinished backup", "OUTRIGGER_BACKUP_SIGNING_KEY_FILE");
     }
 }

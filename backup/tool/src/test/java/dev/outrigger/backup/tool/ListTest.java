@@ -105,7 +105,7 @@ class ListTest extends ToolTestBase {
         assertThat(run("list backups --json").succeeded().each("backups", "status"))
                 .containsExactly("completed", "corrupt", "newer_format");
         run("verify backups cut").failed(ExitCode.DAMAGED, "cut-cluster-metadata.json");
-        run("verify backups later").failed(ExitCode.NEWER_FORMAT, "newer version");
+        run("verify backups later").failed(ExitCode.NEWER_FORMAT, "later version");
     }
 
     @Test

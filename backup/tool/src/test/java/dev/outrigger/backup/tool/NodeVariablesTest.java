@@ -48,13 +48,13 @@ class NodeVariablesTest extends ChoiceTestBase {
         signedAndEncrypted();
 
         variables.put(IDENTITY, "NONE");
-        refused(ExitCode.KEY_MISSING, "--identity-file or " + IDENTITY + ": not given");
+        refused(ExitCode.KEY_MISSING, "--identity-file or " + IDENTITY + " is not given");
         variables.put(IDENTITY, "second.key");
-        refused(ExitCode.KEY_MISSING, IDENTITY + ": only the private key of " + AgeKey.SECOND.recipient());
+        refused(ExitCode.KEY_MISSING, IDENTITY + " has only the private key of " + AgeKey.SECOND.recipient());
         variables.put(IDENTITY, "offline.key");
-        refused(ExitCode.KEY_MISSING, IDENTITY + ": its file does not exist");
+        refused(ExitCode.KEY_MISSING, IDENTITY + " names a file that does not exist");
         variables.put(SIGNING, "absent.key");
-        refused(ExitCode.USAGE, SIGNING, "No such file");
+        refused(ExitCode.USAGE, SIGNING, "does not exist");
         Files.writeString(home.resolve("echoed.key"), TestBackups.KEY + "\n");
         variables.put(SIGNING, "echoed.key");
         refused(ExitCode.SIGNATURE, "echoed.key without the line end");
@@ -107,7 +107,7 @@ class NodeVariablesTest extends ChoiceTestBase {
         tool("list backups").succeeded();
         tool("show backups b1").succeeded();
         assertThat(tool("verify backups b1").succeeded().out()).doesNotContain("OUTRIGGER_");
-        tool("extract backups b1 --to out").failed(ExitCode.KEY_MISSING, ". --identity-file: not given");
+        tool("extract backups b1 --to out").failed(ExitCode.KEY_MISSING, "and --identity-file is not given");
     }
 
     @Test

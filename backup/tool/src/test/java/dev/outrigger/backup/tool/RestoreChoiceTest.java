@@ -21,7 +21,7 @@ class RestoreChoiceTest extends ChoiceTestBase {
     void withoutAnIdAWriterIsNeeded() throws Exception {
         backup("b1");
 
-        tool("restore backups --to data").failed(ExitCode.USAGE, "ID and --writer");
+        tool("restore backups --to data").failed(ExitCode.USAGE, "No backup is named");
         tool("restore backups --to data --writer=").failed(ExitCode.USAGE, "--writer: ''");
         tool("restore backups --to data --writer " + "x".repeat(97)).failed(ExitCode.USAGE, "--writer: 'xx");
     }
@@ -104,7 +104,7 @@ class RestoreChoiceTest extends ChoiceTestBase {
         Run run = refused(ExitCode.DAMAGED, "b2");
 
         assertThat(run.err().replaceAll("\\d+ B|[\\d.]+ kB", "SIZE"))
-                .isEqualTo("error: cannot restore the newest backup of writer 'node-1': backup b2 is damaged,"
+                .isEqualTo("error: Cannot restore the newest backup of writer 'node-1'. Backup b2 is damaged,"
                         + " as a node has found. Candidates, the newest first: b2 (2026-01-01T02:00:00Z, SIZE, damaged),"
                         + " b1 (2026-01-01T01:00:00Z, SIZE). To restore b1, run: outrigger-backup-tool " + INIT
                         + " b1\n");
@@ -133,11 +133,11 @@ class RestoreChoiceTest extends ChoiceTestBase {
 
         backups.edit(
                 "b2-cluster-metadata.json", text -> text.replaceFirst("reader_version\":\\d+", "reader_version\":99"));
-        refused(ExitCode.NEWER_FORMAT, "backup b2", "To restore b1");
+        refused(ExitCode.NEWER_FORMAT, "Backup b2", "To restore b1");
         backups.edit("b2-cluster-metadata.json", text -> text.substring(0, 20));
         refused(ExitCode.DAMAGED, "backup b2 is damaged", "To restore b1");
         remove("b2-cluster-metadata.json");
-        refused(ExitCode.DAMAGED, "b2-cluster-metadata.json: the file is missing", "To restore b1");
+        refused(ExitCode.DAMAGED, "b2-cluster-metadata.json of backup b2 is missing", "To restore b1");
         touch("b2-cluster-metadata.json");
         remove(".*~b2\\.index");
         refused(ExitCode.DAMAGED, "it may be the newest", "To restore b1");
@@ -175,7 +175,7 @@ class RestoreChoiceTest extends ChoiceTestBase {
         backup("auto-1", "orders", "users");
         backup("auto-2", "!orders", "users");
 
-        refused(ExitCode.NEEDS_ID, "backup auto-2 is partial: it lacks table orders", "To restore auto-1");
+        refused(ExitCode.NEEDS_ID, "Backup auto-2 is partial: it lacks table orders", "To restore auto-1");
 
         Run named = tool(INIT + " auto-2");
         assertThat(named.out()).contains("Backup auto-2 is partial: it lacks table orders.");
@@ -198,7 +198,7 @@ class RestoreChoiceTest extends ChoiceTestBase {
             backup("auto-empty-" + i);
         }
 
-        Run run = refused(ExitCode.NEEDS_ID, "auto-empty-7 may be empty", "no restore has ended the hold");
+        Run run = refused(ExitCode.NEEDS_ID, "auto-empty-7 may be empty", "no older backup has been restored since");
 
         assertThat(run.err()).contains("give the id auto-empty-7").doesNotContain("auto-empty-2");
         assertThat(restored(follow(run))).isEqualTo("auto-real");
@@ -326,7 +326,7 @@ class RestoreChoiceTest extends ChoiceTestBase {
                 run("list var/backups/held --json").each("backups", "writer").get(0);
 
         tool("restore var/backups/held --to data --writer " + writer)
-                .failed(ExitCode.NEEDS_ID, "backup empty may be empty", "To restore monday");
+                .failed(ExitCode.NEEDS_ID, "Backup empty may be empty", "To restore monday");
     }
 
     @Test
@@ -336,7 +336,7 @@ class RestoreChoiceTest extends ChoiceTestBase {
                 run("list var/backups/damaged --json").each("backups", "writer").get(0);
 
         Run run = tool("restore var/backups/damaged --to data --one-table --json --writer " + writer)
-                .failed(ExitCode.DAMAGED, "backup tuesday is damaged");
+                .failed(ExitCode.DAMAGED, "Backup tuesday is damaged");
 
         assertThat(run.each("candidates", "doubt")).containsExactly("damaged", "damaged");
     }

@@ -180,7 +180,7 @@ class RestoreTest extends RestoreTestBase {
         run(command + "clash --replace").failed(ExitCode.USAGE, "it holds backups");
         run(command + "one --one-table --replace").failed(ExitCode.USAGE, "contains the location");
         Files.createSymbolicLink(home.resolve("link"), backups.directory);
-        run("restore link one --to node/data --one-table --replace").failed(ExitCode.USAGE, "--to: ");
+        run("restore link one --to node/data --one-table --replace").failed(ExitCode.USAGE, "(--to) cannot take this backup");
         run(command + "b1 --if-empty").succeeded();
 
         assertThat(data("orders/a.txt")).hasContent("b1");
@@ -211,7 +211,7 @@ class RestoreTest extends RestoreTestBase {
                         List.of(new ManifestShard(
                                 0, shard.name(), shard.file(), 1L << 60, 2, shard.node(), shard.pieces()))));
 
-        restore("b1").failed(ExitCode.TARGET, "the restore needs", "Enlarge it");
+        restore("b1").failed(ExitCode.TARGET, "The restore needs", "Enlarge it");
 
         assertThat(tree(DATA)).containsExactly(".outrigger/lock");
     }
@@ -221,7 +221,7 @@ class RestoreTest extends RestoreTestBase {
         backUp("empty");
         backups.backup("failed", ManifestTable.failed(new TableName("orders"), "no snapshot"));
 
-        restore("empty --if-any-backup").failed(ExitCode.NOT_FOUND, "backup empty has no table");
+        restore("empty --if-any-backup").failed(ExitCode.NOT_FOUND, "Backup empty has no table");
         restore("failed").failed(ExitCode.NOT_FOUND, "backup failed has no table");
     }
 

@@ -47,6 +47,25 @@ class SignatureTest extends ToolTestBase {
     }
 
     @Test
+    void onlyABackupWithoutASignatureGetsTheAdviceToCheckNoneAndItsCost() throws Exception {
+        backups.small("unsigned");
+        backups.signWith("the key of last year");
+        backups.small("old");
+        backups.signWith(TestBackups.KEY);
+        backups.small("edited");
+        backups.edit("edited-cluster-metadata.json", text -> text + "\n");
+        Files.writeString(home.resolve("key"), TestBackups.KEY);
+
+        run("verify backups unsigned" + WITH_KEY).failed(ExitCode.SIGNATURE, "leave out", "forged");
+        for (String id : new String[] {"old", "edited"}) {
+            assertThat(run("verify backups " + id + WITH_KEY)
+                            .failed(ExitCode.SIGNATURE, "its manifest was changed", "give the key")
+                            .err())
+                    .doesNotContain("leave out", "Without");
+        }
+    }
+
+    @Test
     void eachOfSeveralKeysIsAccepted() throws Exception {
         backups.signWith("the key of last year");
         backups.small("old");
@@ -61,7 +80,7 @@ class SignatureTest extends ToolTestBase {
         run("verify backups old" + both).succeeded();
         run("--signing-key-file earlier verify backups old" + WITH_KEY).succeeded();
         Files.writeString(home.resolve("earlier"), "the key of last year\n");
-        run("verify backups old" + both).failed(ExitCode.SIGNATURE, "(2 of 2) without the line end");
+        run("verify backups old" + both).failed(ExitCode.SIGNATURE, "key 2 of 2 without the line end");
     }
 
     @ParameterizedTest
