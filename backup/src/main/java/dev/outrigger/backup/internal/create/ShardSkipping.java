@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides for each file of a shard whether it is skipped, and compares the known files that are read. Any doubt means reading the file. The
- * rules are in docs/design/backup-protocol.md. Used by one thread, once.
+ * rules are in the description of the package {@code known}. Used by one thread, once.
  */
 final class ShardSkipping implements FileSkipping {
 
