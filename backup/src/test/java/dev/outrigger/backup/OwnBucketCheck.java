@@ -32,8 +32,15 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The contract of stores, and backups, in a bucket that the command line names: see docs/guides/s3.md. The name does not end in "Test", so
- * that Maven runs it only when it is asked for.
+ * The contract of stores, and backups, in a bucket that the command line names: see docs/design/development.md. The name does not end in
+ * "Test", so that Maven runs it only when it is asked for.
+ *
+ * <p>It needs {@code -Dbucket.location} and {@code -Dbucket.endpoint}, even for Amazon S3. Pass any other setting {@code s3-NAME} as
+ * {@code -Dbucket.NAME}. {@code -Dbucket.path-style=false} puts the bucket in the host name. The access keys need the full policy of
+ * docs/guides/s3.md for this prefix, plus {@code s3:ListBucketVersions} and {@code s3:DeleteObjectVersion}.
+ *
+ * <p>It sends a few thousand requests and a few hundred MB. It prints a random prefix, writes only there, and removes it afterwards. After
+ * an interruption, remove the prefix yourself. It refuses a bucket that locks new objects, and may leave a locked one-byte file there.
  */
 @EnabledIfSystemProperty(named = "bucket.location", matches = ".*")
 @Timeout(OwnBucketCheck.TIMEOUT_SECONDS)

@@ -36,7 +36,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 
-/** Runs {@link OwnBucketCheck} with the options of the guide's command, in buckets of SeaweedFS that have other people's objects. */
+/** Runs {@link OwnBucketCheck} with the options of the manual's command, in buckets of SeaweedFS that have other people's objects. */
 @Tag("slow")
 @Tag("soak")
 class OwnBucketCommandTest {
@@ -105,10 +105,10 @@ class OwnBucketCommandTest {
     }
 
     private static Map<String, String> options(String bucket) throws IOException {
-        String command = Files.readString(ProjectFiles.file("docs/guides/s3.md"))
+        String command = Files.readString(ProjectFiles.file("docs/design/development.md"))
                 .replace("\\\n", "")
                 .lines()
-                .filter(line -> line.startsWith("    mvn "))
+                .filter(line -> line.startsWith("    mvn ") && line.contains("OwnBucketCheck"))
                 .findFirst()
                 .orElseThrow();
         Map<String, String> options = Pattern.compile("-D(\\S+)=(\\S+)")
