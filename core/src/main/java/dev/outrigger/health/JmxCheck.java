@@ -44,10 +44,10 @@ public final class JmxCheck implements HealthCheck {
 
     private static final int MAX_LISTED_ATTRIBUTES = 30;
 
+
+    /** No other result has an action. Callers add their own, and the agent recognizes a refusal by it. */
     private static final String WHEN_REFUSED =
             "Let callers without a user read the MBeans of this check, since a check does not log in.";
-    private static final String WHEN_WRONG =
-            "Look up this attribute in the host's manual, and search the host's log for the cause.";
 
     private final Supplier<MBeanServer> mbeanServer;
     private final List<ObjectName> patterns;
@@ -139,9 +139,7 @@ public final class JmxCheck implements HealthCheck {
                     .withAction(WHEN_REFUSED);
         }
         if (beans.isEmpty()) {
-            return HealthResult.unhealthy("No MBean matches " + patternsAsText() + ".")
-                    .withAction("Wait if the host is still starting. Otherwise, compare the object name in the check with"
-                            + " the host's MBeans, and look in the host's log for a component that has stopped.");
+            return HealthResult.unhealthy("No MBean matches " + patternsAsText() + ".");
         }
         return comparison.isPresent() ? compare(server, beans, comparison.get()) : HealthResult.healthy();
     }
@@ -170,14 +168,13 @@ public final class JmxCheck implements HealthCheck {
         if (skipped == beans.size()) {
             return HealthResult.unhealthy(Sentences.join(
                             "No MBean that matches " + patternsAsText() + " has the attribute " + attribute,
-                            listAttributes(server, beans.iterator().next(), attribute)))
-                    .withAction("Correct the name of the attribute in the check.");
+                            listAttributes(server, beans.iterator().next(), attribute)));
         } else if (faults.isEmpty()) {
             return HealthResult.healthy();
         }
         HealthResult result = HealthResult.unhealthy(
                 Sentences.join(faults.get(0), faults.size() == 1 ? "" : faults.size() + " MBeans fail in all"));
-        return result.withAction(refused == faults.size() ? WHEN_REFUSED : WHEN_WRONG);
+        return refused == faults.size() ? result.withAction(WHEN_REFUSED) : result;
     }
 
     /** Helps a user without a JMX console. The names that resemble the missing one come first. */
