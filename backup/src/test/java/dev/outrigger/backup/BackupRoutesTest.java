@@ -226,7 +226,7 @@ class BackupRoutesTest {
     void aMalformedRequestIs400() {
         assertThat(responseText(node.sidecar.send(TestRequest.of(Method.POST, "/api/v1/backup", backupRequest("b1"))
                         .withOnlyHeader("Accept", "*/*"))))
-                .isEqualTo(problem(415, "Content-Type: not JSON (expected: application/json)"));
+                .isEqualTo(problem(415, "Send the body as JSON, with the header 'Content-Type: application/json'."));
         assertThat(post("{\"location\":\"" + TEST_LOCATION + "\"}"))
                 .isEqualTo(problem(400, "backup_id: missing (expected: a text)"));
         assertThat(post("{\"backup_id\":\"b1\"}")).isEqualTo(problem(400, "location: missing (expected: a text)"));

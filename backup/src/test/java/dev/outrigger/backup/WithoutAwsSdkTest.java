@@ -32,15 +32,18 @@ class WithoutAwsSdkTest {
     @Test
     void aBucketNamesTheMissingLibraries() throws Exception {
         assertThat(backUpInSuchAHost("s3://bucket/backups"))
-                .isEqualTo("software.amazon.awssdk:s3, for locations s3://: missing (expected: >= 2.41); "
-                        + "software.amazon.awssdk:apache5-client, for locations s3://: missing (expected: >= 2.41)");
+                .isEqualTo("The class path lacks software.amazon.awssdk:s3, for locations s3://. Add version"
+                        + " 2.41 or newer to the application. The class path lacks"
+                        + " software.amazon.awssdk:apache5-client, for locations s3://. Add version 2.41 or"
+                        + " newer to the application.");
     }
 
     @Test
     void recipientsNameTheMissingLibrary() throws Exception {
         assertThat(backUpInSuchAHost("file://" + Files.createDirectory(directory.resolve("encrypted"))))
                 .isEqualTo(
-                        "com.exceptionfactory.jagged:jagged-x25519, for encrypted backups: missing (expected: >= 1.0.0)");
+                        "The class path lacks com.exceptionfactory.jagged:jagged-x25519, for encrypted"
+                                + " backups. Add version 1.0.0 or newer to the application.");
     }
 
     private String backUpInSuchAHost(String location) throws Exception {

@@ -32,14 +32,14 @@ class TextFileTest {
 
         assertThatThrownBy(() -> TextFile.read(file))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessage(file + ", line 2: bytes of another encoding"
-                        + " (expected: a file saved as UTF-8, or as UTF-16 with a byte order mark)");
+                .hasMessage(file + ", line 2: The line has bytes of another encoding."
+                        + " Save the file as UTF-8, or as UTF-16 with a byte order mark.");
     }
 
     @Test
     void aMissingFileIsNamed() {
         assertThatThrownBy(() -> TextFile.read(directory.resolve("none")))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessageContainingAll("none", "NoSuchFileException");
+                .hasMessageContainingAll("none", "it does not exist");
     }
 }

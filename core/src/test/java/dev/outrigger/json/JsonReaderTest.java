@@ -86,7 +86,7 @@ class JsonReaderTest {
         byte[] document = "{\"a\":1}".getBytes(UTF_8);
 
         assertThat(JsonReader.object(document, 7).longValue("a")).isEqualTo(1);
-        assertThatThrownBy(() -> JsonReader.object(document, 6)).hasMessage("JSON: 7 bytes (expected: <= 6)");
+        assertThatThrownBy(() -> JsonReader.object(document, 6)).hasMessage("JSON: 7 bytes, more than the limit of 6");
     }
 
     @Test
@@ -249,7 +249,7 @@ class JsonReaderTest {
         byte[] broken = "{\"value\":\"?\"}".getBytes(UTF_8);
         broken[10] = (byte) 0xfc;
 
-        assertThatThrownBy(() -> JsonReader.object(broken)).hasMessage("JSON: malformed characters (expected: UTF-8)");
+        assertThatThrownBy(() -> JsonReader.object(broken)).hasMessage("JSON: characters that are not UTF-8");
         assertThatThrownBy(() -> JsonReader.object("{\"a\":1}".getBytes(UTF_16)))
                 .isInstanceOf(JsonFormatException.class);
     }
@@ -268,7 +268,7 @@ class JsonReaderTest {
         String largest = "{\"a\":\"" + "x".repeat(JsonReader.MAX_BYTES - 8) + "\"}";
 
         assertThat(read(largest).string("a")).hasSize(JsonReader.MAX_BYTES - 8);
-        assertThatThrownBy(() -> read(largest + " ")).hasMessage("JSON: 65537 bytes (expected: <= 65536)");
+        assertThatThrownBy(() -> read(largest + " ")).hasMessage("JSON: 65537 bytes, more than the limit of 65536");
         assertThatThrownBy(() -> read("{\"a\":" + "1".repeat(65) + "}")).isInstanceOf(JsonFormatException.class);
     }
 
@@ -279,7 +279,7 @@ class JsonReaderTest {
 
         assertThat(JsonReader.object(utf8, utf8.length).string("a")).hasSize(JsonReader.MAX_BYTES);
         assertThatThrownBy(() -> JsonReader.object(utf8, utf8.length - 1))
-                .hasMessage("JSON: 65544 bytes (expected: <= 65543)");
+                .hasMessage("JSON: 65544 bytes, more than the limit of 65543");
     }
 
     @Test

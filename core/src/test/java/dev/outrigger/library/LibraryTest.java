@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 
 class LibraryTest {
 
-    private static final String UNKNOWN = "slf4j-api: unknown version (expected: >= 1.7.26)";
+    private static final String UNKNOWN = "slf4j-api: unknown version (needs 1.7.26 or newer)";
     private static final Map<String, String> OLD_POM =
             Map.of("META-INF/maven/org.slf4j/slf4j-api/pom.properties", "version=1.5");
 
@@ -59,7 +59,8 @@ class LibraryTest {
                 new Library("jackson-core", Optional.of("2.9.0"), "2.13"));
         assertThatThrownBy(() -> Library.requireAll(libraries))
                 .isInstanceOf(UnsupportedLibraryException.class)
-                .hasMessage("netty: 4.0.1 (expected: >= 4.1.86); jackson-core: 2.9.0 (expected: >= 2.13)");
+                .hasMessage("The class path has version 4.0.1 of netty. Update it to 4.1.86 or newer. The class"
+                        + " path has version 2.9.0 of jackson-core. Update it to 2.13 or newer.");
     }
 
     @Test
@@ -75,7 +76,7 @@ class LibraryTest {
                                 "com.fasterxml.jackson.core.JsonFactory",
                                 "2.13")
                         .toString())
-                .matches("jackson-core: 2\\.\\d+\\.\\d+ \\(expected: >= 2\\.13\\)");
+                .matches("jackson-core: 2\\.\\d+\\.\\d+ \\(needs 2\\.13 or newer\\)");
     }
 
     @ParameterizedTest
@@ -87,13 +88,13 @@ class LibraryTest {
     @Test
     void theManifestOfALibraryHasItsVersion() throws Exception {
         assertThat(slf4jIn(jar("slf4j-api.jar", "slf4j-api", Map.of(), Logger.class)))
-                .isEqualTo("slf4j-api: 1.0 (expected: >= 1.7.26)");
+                .isEqualTo("slf4j-api: 1.0 (needs 1.7.26 or newer)");
     }
 
     @Test
     void theFileOfMavenCountsMoreThanTheManifest() throws Exception {
         assertThat(slf4jIn(jar("org.slf4j-slf4j-api-1.5.jar", "other", OLD_POM, Logger.class)))
-                .isEqualTo("slf4j-api: 1.5 (expected: >= 1.7.26)");
+                .isEqualTo("slf4j-api: 1.5 (needs 1.7.26 or newer)");
     }
 
     /** Many clients of databases have relocated libraries in their jars, with the files of Maven in the old place. */
@@ -109,7 +110,7 @@ class LibraryTest {
     @CsvSource({"netty-all-1.0.jar, Netty/All-in-One, 1.0", "netty-all-demo.jar, node, unknown version"})
     void theJarWithAllOfNettyIsNettysOwn(String name, String title, String version) throws Exception {
         assertThat(libraryIn("io.netty:netty-transport", "4.1.86", jar(name, title, Map.of(), Logger.class)))
-                .isEqualTo("netty-transport: " + version + " (expected: >= 4.1.86)");
+                .isEqualTo("netty-transport: " + version + " (needs 4.1.86 or newer)");
     }
 
     /** Creates a jar of version 1.0 with these files and classes. */
@@ -158,13 +159,13 @@ class LibraryTest {
         assertThat(Library.ofArtifact(
                                 "io.prometheus:simpleclient", "for metrics", "io.prometheus.client.Collector", "0.12")
                         .toString())
-                .matches("io.prometheus:simpleclient, for metrics: 0\\.\\d+\\.\\d+ \\(expected: >= 0\\.12\\)");
+                .matches("io.prometheus:simpleclient, for metrics: 0\\.\\d+\\.\\d+ \\(needs 0\\.12 or newer\\)");
     }
 
     @Test
     void aLibraryThatIsMissingIsNamed() {
         assertThatThrownBy(() -> Library.requireAll(
                         List.of(Library.of("com.github.luben:zstd-jni", "com.github.luben.None", "1.5.5-11"))))
-                .hasMessage("zstd-jni: missing (expected: >= 1.5.5-11)");
+                .hasMessage("The class path lacks zstd-jni. Add version 1.5.5-11 or newer to the application.");
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KeystoreFileTest {
 
-    private static final String BUSY = "another writer holds the lock";
+    private static final String BUSY = "is locked by another process";
 
     @TempDir
     Path directory;

@@ -39,12 +39,14 @@ class KeystorePasswordTest {
         Path file = Files.writeString(directory.resolve("password"), "x".repeat(4097));
         assertThatThrownBy(KeystorePassword.fromFile(file)::read)
                 .isInstanceOf(SecretStoreException.class)
-                .hasMessageEndingWith("too large (expected: <= 4096 bytes)");
+                .hasMessageContaining("is larger than 4096 bytes");
         Files.write(file, new byte[] {(byte) 0xff});
         assertThatThrownBy(KeystorePassword.fromFile(file)::read)
                 .isInstanceOf(SecretStoreException.class)
-                .hasMessageStartingWith("keystore password (file " + file + "): bytes of another encoding");
-        assertMissing(KeystorePassword.fromFile(directory));
+                .hasMessageStartingWith("The keystore password (file " + file + ") has bytes of another encoding");
+        assertThatThrownBy(KeystorePassword.fromFile(directory)::read)
+                .isInstanceOf(SecretStoreException.class)
+                .hasMessageStartingWith("Cannot read the keystore password from " + directory + ": a directory is");
     }
 
     @ParameterizedTest
@@ -70,7 +72,7 @@ class KeystorePasswordTest {
         open(KeystorePassword.of("secret".toCharArray()));
         Path file = Files.writeString(directory.resolve("password"), "\ufeffother");
 
-        assertThatThrownBy(() -> open(KeystorePassword.fromFile(file))).hasMessageContaining("wrong password");
+        assertThatThrownBy(() -> open(KeystorePassword.fromFile(file))).hasMessageContaining("does not open with this password");
     }
 
     private void open(KeystorePassword password) {
@@ -104,6 +106,6 @@ class KeystorePasswordTest {
     private static void assertMissing(KeystorePassword password) {
         assertThatThrownBy(password::read)
                 .isInstanceOf(SecretStoreException.class)
-                .hasMessageEndingWith("missing, empty or unreadable");
+                .hasMessageEndingWith("is missing or empty. Put the password there.");
     }
 }

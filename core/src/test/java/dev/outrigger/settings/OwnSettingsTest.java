@@ -36,9 +36,9 @@ class OwnSettingsTest {
     @Test
     void aMistypedNameGivesTheSimilarOneOfTheHost() {
         assertThatThrownBy(() -> Settings.of(Map.of("table.Users.size", "1"), OWN))
-                .hasMessageEndingWith("such as table-users-size)");
+                .hasMessageEndingWith("Did you mean table-users-size?");
         assertThatThrownBy(() -> Settings.of(Map.of("table-a-sise", "1"), OWN))
-                .hasMessageEndingWith("such as table-*-size)");
+                .hasMessageEndingWith("Did you mean table-a-size?");
     }
 
     @Test

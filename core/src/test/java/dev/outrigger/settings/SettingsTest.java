@@ -37,23 +37,51 @@ class SettingsTest {
     @CsvSource({
         "prot, port",
         "Port, port",
-        "drain-delay, drain-seconds",
-        "allow, allowed-addresses",
         "allowed-adresses, allowed-addresses",
         "token_file, token-file",
-        "proxies, trusted-proxies",
-        "'', address"
+        "tokenfile, token-file",
+        "bakup-at, backup-at",
+        "backup-keep-dayly, backup-keep-daily"
     })
-    void anUnknownNameIsAnErrorWithTheMostSimilarOne(String name, String similar) {
+    void aLikelyTypingErrorGetsTheNameThatWasMeant(String name, String meant) {
         assertThatThrownBy(() -> Settings.of(Map.of(name, "1")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("setting: '" + name + "' (expected: a known one, such as " + similar + ")");
+                .hasMessage("The setting '" + name + "' is unknown. Did you mean " + meant + "?");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "backup-keep-hourly | backup-keep-last, backup-keep-for, backup-keep-daily,"
+            + " backup-keep-weekly,"
+                        + " backup-keep-monthly, backup-keep-yearly",
+                "drain-delay        | drain-seconds",
+                "allow              | allowed-addresses, allow-unconditional-store",
+                "proxies            | trusted-proxies"
+            })
+    void anotherUnknownNameGetsItsFamily(String name, String family) {
+        assertThatThrownBy(() -> Settings.of(Map.of(name, "1")))
+                .hasMessage("The setting '" + name + "' is unknown. Remove it, or use one of these: " + family + ".");
+    }
+
+    @Test
+    void theFamilyOfAVariableIsSpelledAsVariables() {
+        assertThatThrownBy(() -> Settings.fromEnvironment(Map.of("OUTRIGGER_BACKUP_KEEP_HOURLY", "1")))
+                .hasMessageContaining("one of these: OUTRIGGER_BACKUP_KEEP_LAST, OUTRIGGER_BACKUP_KEEP_FOR, ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"''", "colour"})
+    void aNameLikeNoOtherGetsNoSuggestion(String name) {
+        assertThatThrownBy(() -> Settings.of(Map.of(name, "1")))
+                .hasMessageEndingWith("Remove it, or look up the right name in the reference of the settings.");
     }
 
     @Test
     void anUnknownVariableIsAnErrorToo() {
         assertThatThrownBy(() -> Settings.fromEnvironment(Map.of("OUTRIGGER_BACKUP_ROOT", "/b")))
-                .hasMessage("setting: 'OUTRIGGER_BACKUP_ROOT' (expected: a known one, such as OUTRIGGER_BACKUP_ROOTS)");
+                .hasMessage("The setting 'OUTRIGGER_BACKUP_ROOT' is unknown. Did you mean OUTRIGGER_BACKUP_ROOTS?");
     }
 
     @Test
@@ -93,6 +121,7 @@ class SettingsTest {
         Path missing = directory.resolve("none");
         assertThatThrownBy(() -> Settings.fromFile(missing))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessage("settings: '" + missing + "' (expected: a readable properties file)");
+                .hasMessage("Cannot read the settings file " + missing
+                        + ": it does not exist. Check the path, and that its volume is mounted.");
     }
 }

@@ -64,11 +64,11 @@ class TypedSettingsTest {
         Files.writeString(file(), "port=1\ntoken-file=/jürgen\n", ISO_8859_1);
         assertThatThrownBy(() -> Settings.fromFile(file()))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessageStartingWith(file() + ", line 2: bytes of another encoding");
+                .hasMessageStartingWith(file() + ", line 2: The line has bytes of another encoding");
 
         Files.writeString(file(), "port=1\n", UTF_16LE);
         assertThatThrownBy(() -> Settings.fromFile(file()))
-                .hasMessageStartingWith(file() + ", line 1: zero bytes, as in UTF-16 without a byte order mark");
+                .hasMessageStartingWith(file() + ", line 1: The line has zero bytes, as in UTF-16 without a byte order mark");
     }
 
     @Test
@@ -77,7 +77,7 @@ class TypedSettingsTest {
 
         assertThat(settings.value(Setting.ALLOWED_ADDRESSES)).contains("10.0.0.0/8");
         assertThat(log.lines())
-                .containsExactly("WARN " + file() + ": allowed-addresses is in lines 1 and 2. The last one counts");
+                .containsExactly("WARN " + file() + ": allowed-addresses is in lines 1 and 2. The last one counts. Remove the other.");
     }
 
     @ParameterizedTest
@@ -125,20 +125,20 @@ class TypedSettingsTest {
     void aBackslashElsewhereIsAnEscapeWithAWarning() throws IOException {
         assertThat(read("token-file=conf\\keys").value(Setting.TOKEN_FILE)).contains("confkeys");
         assertThat(log.lines())
-                .containsExactly("WARN " + file() + ", line 1: a backslash is read as an escape"
-                        + " (expected: / or \\\\ between the parts of a path)");
+                .containsExactly("WARN " + file() + ", line 1: A backslash is read as an escape."
+                        + " Write / or \\\\ between the parts of a path.");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "backup-roots=C:\\backups\\   | the backslash at the end may end the path or continue the line",
-                "token-file=conf\\users       | \\u without four hexadecimal digits",
-                "backup-roots=/backups # old | # may begin a comment or belong to the path",
-                "backup-roots=/o'neil # old  | # may begin a comment or belong to the path",
-                "backup-roots=\"/a\", /b # old | # may begin a comment or belong to the path",
-                "address=::1 # as in C:\\     | a comment in a continued line"
+                "backup-roots=C:\\backups\\   | The backslash at the end may end the path or continue the line",
+                "token-file=conf\\users       | The escape \\u lacks its four hexadecimal digits",
+                "backup-roots=/backups # old | The # may begin a comment or belong to the path",
+                "backup-roots=/o'neil # old  | The # may begin a comment or belong to the path",
+                "backup-roots=\"/a\", /b # old | The # may begin a comment or belong to the path",
+                "address=::1 # as in C:\\     | A comment in a continued line"
             })
     void whatIsAmbiguousIsRefusedWithLineAndCause(String line, String cause) {
         assertThatThrownBy(() -> read("# ours\n" + line + "\nport=1\n"))
@@ -150,7 +150,7 @@ class TypedSettingsTest {
     @ValueSource(strings = {"a, \\\n# b, \\\n  c", "a, # ours \\\n  c"})
     void aCommentDoesNotSwallowTheRestOfAList(String value) {
         assertThatThrownBy(() -> read("host-names=" + value).ifListed(Setting.HOST_NAMES, names -> {}))
-                .hasMessageStartingWith(file() + ", line 1: a comment in a continued line");
+                .hasMessageStartingWith(file() + ", line 1: A comment in a continued line");
     }
 
     @Test
@@ -220,7 +220,7 @@ class TypedSettingsTest {
     void theSuggestionIgnoresCaseAndPrefix(String name, String similar) {
         assertThatThrownBy(() -> read(name + "=1"))
                 .hasMessage(
-                        file() + ", line 1: setting: '" + name + "' (expected: a known one, such as " + similar + ")");
+                        file() + ", line 1: The setting '" + name + "' is unknown. Did you mean " + similar + "?");
     }
 
     @ParameterizedTest
@@ -248,7 +248,7 @@ class TypedSettingsTest {
     @ValueSource(strings = {"OUTRIGGER_METRICS_PORT", "OUTRIGGER_HOST_NAME", "OUTRIGGER_ENV_FILE"})
     void aVariableThatOnlyResemblesThoseIsRefused(String name) {
         assertThatThrownBy(() -> Settings.fromEnvironment(Map.of(name, "9100")))
-                .hasMessageStartingWith("setting: '" + name + "'");
+                .hasMessageStartingWith("The setting '" + name + "'");
     }
 
     private Path file() {

@@ -428,13 +428,13 @@ final class ClusterTest {
     @Test
     void enabledWriteRoutesNeedProtection() {
         assertThatThrownBy(() -> builder().listen("0.0.0.0", 0).start())
-                .hasMessageStartingWith("listen: ")
+                .hasMessageStartingWith("The sidecar does not listen on ")
                 .hasMessageContaining("insecureWrites()");
         assertThatThrownBy(() -> OpsSidecar.builder("node-1")
                         .listen("127.0.0.1", 0)
                         .enable(OptionalRoute.CLUSTER_DOWN)
                         .start())
-                .hasMessage("enable: CLUSTER_DOWN (expected: a cluster, too)");
+                .hasMessage("The route CLUSTER_DOWN needs a cluster. Call cluster(...), or do not enable the route.");
     }
 
     @Test

@@ -35,7 +35,8 @@ final class EndedEventLoopTest {
         assertThatThrownBy(() -> builder().start())
                 .isInstanceOf(SidecarStartException.class)
                 .hasMessage(
-                        "event loops: shut down (expected: the host's NioEventLoopGroup runs until the sidecar is closed)");
+                        "The host's NioEventLoopGroup is shut down. Give the sidecar event loops that run"
+                                + " until it is closed.");
     }
 
     @Test

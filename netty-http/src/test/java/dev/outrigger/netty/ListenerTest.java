@@ -202,7 +202,9 @@ final class ListenerTest {
         assertThatThrownBy(open::start)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(
-                        "listen: 0.0.0.0:0 (expected: a loopback address, authentication, or probesOnly()");
+                        "The sidecar does not listen on 0.0.0.0:0, since other machines could call its routes"
+                                + " that write without authentication. Set token-file or auth(...), or use a loopback"
+                                + " address, or make the listener probesOnly().");
     }
 
     @Test
@@ -214,8 +216,8 @@ final class ListenerTest {
                     .listener(Listener.on("127.0.0.1", other.address().getPort()));
             assertThatThrownBy(second::start)
                     .isInstanceOf(SidecarStartException.class)
-                    .hasMessageStartingWith("listen: 127.0.0.1:"
-                            + other.address().getPort() + " (expected: an address of this machine and a free port)");
+                    .hasMessageStartingWith("Cannot listen on 127.0.0.1:"
+                            + other.address().getPort() + ": the port is in use.");
             assertThatThrownBy(() -> connect(free)).isInstanceOf(UncheckedIOException.class);
         }
     }

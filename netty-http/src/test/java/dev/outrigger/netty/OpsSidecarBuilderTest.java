@@ -84,8 +84,9 @@ final class OpsSidecarBuilderTest {
         Route write = Route.writing(Method.POST, "/compact").handledBy(request -> Response.empty(204));
         assertRejected(
                 () -> builder.route(write).listen("0.0.0.0", 0).start(),
-                "listen: 0.0.0.0:0 (expected: a loopback address, authentication, or insecureWrites(),"
-                        + " since there are routes that write)");
+                "The sidecar does not listen on 0.0.0.0:0, since other machines could call its routes"
+                        + " that write without authentication. Set token-file or auth(...), or use a loopback"
+                        + " address. With insecureWrites(), everybody who reaches the port can call them.");
         builder.auth(BearerAuth.of("ops", "secret", Permission.WRITE)).start().close(Duration.ZERO);
         OpsSidecar.builder("node-1")
                 .listen("0.0.0.0", 0)
@@ -101,8 +102,8 @@ final class OpsSidecarBuilderTest {
             assertThatThrownBy(() ->
                             builder.listen("127.0.0.1", taken.getLocalPort()).start())
                     .isInstanceOf(SidecarStartException.class)
-                    .hasMessageContaining("listen: 127.0.0.1:" + taken.getLocalPort())
-                    .hasMessageContaining("expected: an address of this machine and a free port");
+                    .hasMessageContaining("Cannot listen on 127.0.0.1:" + taken.getLocalPort())
+                    .hasMessageContaining("the port is in use");
         }
     }
 

@@ -121,7 +121,7 @@ final class SecretsTest {
 
         assertThatThrownBy(open::start)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("listen: 0.0.0.0:0 (expected: a loopback address");
+                .hasMessageStartingWith("The sidecar does not listen on 0.0.0.0:0, since other machines");
     }
 
     private static OpsSidecarBuilder builder() {

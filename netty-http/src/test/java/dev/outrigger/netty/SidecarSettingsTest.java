@@ -119,7 +119,7 @@ final class SidecarSettingsTest {
     void aMissingFileOfTokensIsNamed() {
         assertThatThrownBy(() -> apply(Map.of("token-file", "none")))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessageStartingWith("token-file: tokens in [none]: ");
+                .hasMessageStartingWith("token-file: Cannot read the tokens from none: it does not exist. ");
     }
 
     private void apply(Map<String, String> settings) {

@@ -111,7 +111,7 @@ final class TlsFilesTest {
         Path chain = file("tls.crt", CERTIFICATES.chain("server"));
         assertThatThrownBy(() -> read(Tls.pem(chain, directory.resolve("none"))))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessageContaining("NoSuchFileException");
+                .hasMessageContaining("it does not exist");
     }
 
     @Test
@@ -121,7 +121,13 @@ final class TlsFilesTest {
             CERTIFICATES.keyStore("server").store(out, TestCertificates.PASSWORD);
         }
         assertThatThrownBy(() -> read(Tls.keyStore(store, "wrong".toCharArray())))
-                .isInstanceOf(UnusableFileException.class);
+                .isInstanceOf(UnusableFileException.class)
+                .hasMessageContaining(store + ". The password does not open the key store.");
+        assertThatThrownBy(() -> read(Tls.keyStore(CERTIFICATES.keyStore("server"), "wrong".toCharArray())))
+                .hasMessageContaining("The password does not open a private key");
+        Files.writeString(store, "no key store");
+        assertThatThrownBy(() -> read(Tls.keyStore(store, TestCertificates.PASSWORD)))
+                .hasMessageContaining("is neither PKCS #12 nor JKS");
         assertThatThrownBy(() -> read(Tls.keyStore(CERTIFICATES.trustStore("ca"), TestCertificates.PASSWORD)))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageContaining("no private key");
@@ -144,7 +150,7 @@ final class TlsFilesTest {
                 .isInThePast();
         assertThatThrownBy(() -> read(Tls.keyStore(store, password, "other")))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessageContaining("alias: 'other'");
+                .hasMessageContaining("alias 'other'");
     }
 
     @Test
@@ -180,7 +186,7 @@ final class TlsFilesTest {
         Path key = file("tls.key", CERTIFICATES.key("server"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read(Tls.pem(chain, key).requireClientCertificate()))
-                .withMessageContaining("trustClients()");
+                .withMessageContaining("Call trustClients(...)");
     }
 
     @Test
@@ -193,6 +199,6 @@ final class TlsFilesTest {
                         .listen("127.0.0.1", 0)
                         .tls(Tls.pem(chain, key).trustClients(authorities))
                         .start())
-                .withMessageContaining("nothing else uses the certificates");
+                .withMessageContaining("Nothing uses the client certificates");
     }
 }

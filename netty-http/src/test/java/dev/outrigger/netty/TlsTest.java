@@ -280,7 +280,7 @@ final class TlsTest {
         try (TestServer server = server(Tls.pem(chain, key))) {
             assertThat(server.exchange("GET /ping" + LAST))
                     .startsWith("HTTP/1.1 400 Bad Request\r\n")
-                    .contains("{\"error\":\"This port speaks TLS only (expected: https)\",\"status\":400,");
+                    .contains("{\"error\":\"This port speaks TLS only. Use https:// in the URL.\",\"status\":400,");
             assertThat(server.exchange("x".repeat(100_000))).startsWith("HTTP/1.1 400 ");
             assertThat(answer(server, CERTIFICATES.clientWithoutCertificate(), "GET /ping" + LAST))
                     .isEqualTo(ExpectedResponses.LAST_PONG);

@@ -143,8 +143,8 @@ final class UnixSocketTest {
             assertThatThrownBy(this::start)
                     .isInstanceOf(SidecarStartException.class)
                     .hasMessage(
-                            "listen: " + socket + " (expected: a path in an existing directory, which no other process"
-                                    + " uses): another process listens on it");
+                            "Cannot listen on " + socket
+                                    + ": another process listens on it. Stop that process, or choose another path.");
             assertThat(first.isReady()).isTrue();
             assertThat(get("/livez")).startsWith("HTTP/1.1 200 OK");
             assertThat(files()).containsExactly("ops.sock");
@@ -156,9 +156,17 @@ final class UnixSocketTest {
         Files.writeString(socket, "data");
         assertThatThrownBy(this::start)
                 .isInstanceOf(SidecarStartException.class)
-                .hasMessageEndingWith("this file is no socket");
+                .hasMessageContaining("a file that is no socket has this path");
         assertThat(socket).hasContent("data");
         assertThat(files()).containsExactly("ops.sock");
+    }
+
+    @Test
+    void aMissingDirectoryIsNamedAsTheCause() {
+        socket = directory.resolve("none").resolve("ops.sock");
+        assertThatThrownBy(this::start)
+                .isInstanceOf(SidecarStartException.class)
+                .hasMessageContaining("the directory of the socket does not exist");
     }
 
     @Test

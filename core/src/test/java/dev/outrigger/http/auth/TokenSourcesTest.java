@@ -118,19 +118,19 @@ final class TokenSourcesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "a write canary#rest     | the token is malformed",
-                "a write \"canary\"      | the token is malformed",
-                "a write #canary         | not three words",
-                "canary # no token yet   | a comment after one word",
-                "write a canary          | the second word is no permission",
-                "a,b write canary        | the name is malformed",
-                "a write canaryü         | bytes of another encoding"
+                "a write canary#rest     | has a malformed token",
+                "a write \"canary\"      | has a malformed token",
+                "a write #canary         | does not have three words",
+                "canary # no token yet   | has a comment after one word",
+                "write a canary          | has no permission as its second word",
+                "a,b write canary        | has a malformed name",
+                "a write canaryü         | has bytes of another encoding"
             })
     void aRefusalNamesLineAndCauseAndNoTokenIsCutShort(String line, String cause) throws IOException {
         Path file = Files.writeString(directory.resolve("ops-token"), "# ours\n" + line, ISO_8859_1);
         assertThatThrownBy(() -> BearerAuth.fromFile(file))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessageStartingWith("tokens in [" + file + "]: line 2: " + cause)
+                .hasMessageStartingWith("Cannot use the tokens in " + file + ". Line 2 " + cause)
                 .hasMessageNotContaining("canary");
     }
 
@@ -207,7 +207,7 @@ final class TokenSourcesTest {
                 .hasValue(new Principal("p", Permission.READ));
         assertThatThrownBy(() -> BearerAuth.fromEnvironment("BLANK", environment::get))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessageStartingWith("tokens in $BLANK: empty or blank");
+                .hasMessageStartingWith("Cannot use the tokens in the environment variable BLANK. There is no token.");
         assertThatThrownBy(() -> BearerAuth.fromEnvironment("OUTRIGGER_NOT_SET"))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageContaining("not set");

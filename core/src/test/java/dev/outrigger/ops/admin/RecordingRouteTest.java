@@ -88,9 +88,9 @@ final class RecordingRouteTest {
     @Test
     void onlyOneRecordingExistsUntilItsFileIsDeleted() throws Exception {
         AsyncResponse first = record(10);
-        assertRejected(409, "A recording is being made already", "{\"seconds\":10}");
+        assertRejected(409, "A recording is being made already. Try again when it has ended.", "{\"seconds\":10}");
         StreamResponse answer = (StreamResponse) advance(first, 10).orElseThrow();
-        assertRejected(409, "A recording is being made already", "{\"seconds\":10}");
+        assertRejected(409, "A recording is being made already. Try again when it has ended.", "{\"seconds\":10}");
         answer.body().close();
         AsyncResponse second = record(1);
         ((StreamResponse) advance(second, 1).orElseThrow()).body().close();

@@ -11,6 +11,7 @@ import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.ops.health.ProbeClient;
 import dev.outrigger.secrets.Keystore;
 import dev.outrigger.secrets.TestKeystore;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,8 @@ class SecretRoutesTest {
         assertThat(get("/api/v1/secrets")).isEqualTo("""
                 200 {"secrets":[{"key":"from.env","status":"configured_env","env_var":"FROM_ENV",\
                 "created_at":null,"updated_at":null}]}""");
-        assertThat(delete("/api/v1/secrets/from.env")).isEqualTo(problem(404, "No such secret in the keystore"));
+        assertThat(delete("/api/v1/secrets/from.env")).isEqualTo(problem(404, "The keystore has no secret with this key. Check the key in the list of secrets. A"
+                        + " secret from the environment cannot be deleted here."));
     }
 
     @Test
@@ -86,7 +88,8 @@ class SecretRoutesTest {
 
         assertThat(delete(KEY)).isEqualTo("204 ");
         assertThat(get("/api/v1/secrets")).contains("\"status\":\"configured_env\"");
-        assertThat(delete(KEY)).isEqualTo(problem(404, "No such secret in the keystore"));
+        assertThat(delete(KEY)).isEqualTo(problem(404, "The keystore has no secret with this key. Check the key in the list of secrets. A"
+                        + " secret from the environment cannot be deleted here."));
     }
 
     @Test
@@ -112,8 +115,8 @@ class SecretRoutesTest {
         singleNode = false;
 
         assertThat(responseText(FakeRequest.put(KEY, VALUE)))
-                .isEqualTo(problem(415, "Content-Type: not JSON (expected: application/json)"));
-        assertThat(put(KEY, "")).isEqualTo(problem(400, "JSON: empty (expected: an object)"));
+                .isEqualTo(problem(415, "Send the body as JSON, with the header 'Content-Type: application/json'."));
+        assertThat(put(KEY, "")).isEqualTo(problem(400, "Cannot read the body as JSON: empty. Send one valid JSON object."));
         assertThat(put(KEY, "{}")).isEqualTo(problem(400, "value: missing (expected: a text)"));
         assertThat(put(KEY, "{\"value\":7}")).isEqualTo(problem(400, "value: a number (expected: a text)"));
         assertThat(put(KEY, "{\"value\":\"\"}"))
@@ -126,7 +129,7 @@ class SecretRoutesTest {
         put(KEY, VALUE);
         singleNode = false;
         draining = true;
-        String expected = problem(503, "Secrets can be changed on a single node only, and this is one of several");
+        String expected = problem(503, "Secrets can be changed on a single node only, and this is one of several. Change the secret where each node gets it: in its environment or its keystore file.");
 
         assertThat(put(KEY, VALUE)).isEqualTo(expected);
         assertThat(delete(KEY)).isEqualTo(expected);
@@ -138,7 +141,7 @@ class SecretRoutesTest {
     void aDrainingNodeListsSecretsButChangesNone() {
         put(KEY, VALUE);
         draining = true;
-        String expected = problem(503, "The node is draining") + " Retry-After: 5";
+        String expected = problem(503, "The node is draining, and changes no secrets. Send the request again after the restart.") + " Retry-After: 5";
 
         assertThat(put(KEY, VALUE)).isEqualTo(expected);
         assertThat(delete("/api/v1/secrets/unknown")).isEqualTo(expected);
@@ -149,11 +152,28 @@ class SecretRoutesTest {
     void aKeystoreThatCannotBeReadIsListedButNotChanged() throws IOException {
         put(KEY, VALUE);
         Files.writeString(testKeystore.file(), "damaged");
-        String expected = problem(503, "The keystore cannot be changed at the moment") + " Retry-After: 5";
+        String expected = problem(503, "The keystore cannot be read, so nothing was changed. Check its file and its"
+                + " password. The node's log says which is wrong.") + " Retry-After: 5";
 
         assertThat(put(KEY, VALUE)).isEqualTo(expected);
         assertThat(delete(KEY)).isEqualTo(expected);
         assertThat(get("/api/v1/secrets")).isEqualTo("200 {\"secrets\":[" + KEPT + "]}");
+    }
+
+    @Test
+    void aClosedKeystoreIsNotReportedAsUnreadable() {
+        keystore.close();
+
+        assertThat(put(KEY, VALUE)).startsWith("503 ").contains("The application has closed the keystore");
+    }
+
+    @Test
+    void aKeystoreThatCannotBeWrittenIs500WithTheCauseAndWithoutThePath() throws IOException {
+        Path lock = testKeystore.file().resolveSibling("." + testKeystore.file().getFileName() + ".lock");
+        Files.deleteIfExists(lock);
+        Files.createDirectory(lock);
+
+        assertThat(put(KEY, VALUE)).isEqualTo(problem(500, IoCause.IS_DIRECTORY.explain("Cannot write the keystore")));
     }
 
     private String get(String path) {

@@ -51,7 +51,7 @@ final class RulesRoute implements Handler {
                     200, rules.explain(request.query().first(PARAMETER).orElse("")));
         } catch (IllegalArgumentException e) {
             throw Problem.badRequest(
-                            "The query parameter mbeans must be a pattern of MBeans, such as java.lang:type=Memory.")
+                            "The query parameter mbeans must be a pattern of MBeans, as in /rules?mbeans=java.lang:*")
                     .asException();
         }
     }

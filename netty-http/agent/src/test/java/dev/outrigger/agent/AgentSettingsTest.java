@@ -76,17 +76,17 @@ class AgentSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            kafka                                | option: 'kafka' (expected: name=value
-            prot=1                               | such as port
+            kafka                                | option 'kafka' has no value. Write name=value
+            prot=1                               | Did you mean port?
             port=1,port=2                        | 'port' twice
             port=                                | port: '' (expected: 0 to 65535)
             preset=kafak                         | preset: 'kafak' (expected: kafka,
-            config=missing.properties            | 'missing.properties' (expected: a readable
+            config=missing.properties            | settings file missing.properties: it does not exist
             main-class=kafka.Kafka server        | main-class: 'kafka.Kafka server'
             main-class=node.jar                  | main-class: 'node.jar'
-            host=127.0.0.1                       | (expected: address)
+            host=127.0.0.1                       | Did you mean address?
             node-id=a b                          | node-id: 'a b'
-            mbeans=a:type=B,name=C               | a value with a comma goes into the file
+            mbeans=a:type=B,name=C               | A value with a comma goes into the file
             extra-mbeans=a:*;kafka.server        | pattern: 'kafka.server'
             backup-at=02:00                      | makes no backups
             metrics-features=protobuf            | does not have the protobuf format

@@ -192,7 +192,7 @@ class ExporterFileTest {
             rules:;- {};- name: a                          | 3 | expected: a pattern
             rules:;- pattern: a;  help: b                  | 2 | expected: a name
             rules:;- pattern:a                             | 2 | a space after each colon
-            rules:;- cache: maybe                          | 2 | rules.cache (expected: true or false)
+            rules:;- cache: maybe                          | 2 | key 'rules.cache' needs true or false
             includeObjectNames:;- 't:*';- t                | 3 | object name: 't'
             excludeObjectNameAttributes:;  t: [Count]      | 2 | object name: 't'
             startDelaySeconds: 5s                          | 1 | a whole number

@@ -113,12 +113,12 @@ final class ExporterPasswordTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-                    password: ' '                           | basic.password (expected: a text that is not blank)
-                    passwordHash: abcd, salt: s             | basic.password (expected
-                    password: hunter2, algorithm: MD5       | basic.algorithm (expected: plaintext, SHA-1
-                    algorithm: SHA-1, passwordHash: hunter2 | basic.salt (expected
-                    algorithm: SHA-1, salt: hunter2         | basic.passwordHash (expected
-                    algorithm: PBKDF2WithHmacSHA1, salt: s, passwordHash: ab, iterations: 0 | basic.iterations (expected: > 0)
+                    password: ' '                           | basic.password' needs a text that is not blank
+                    passwordHash: abcd, salt: s             | basic.password' needs
+                    password: hunter2, algorithm: MD5       | basic.algorithm' needs plaintext, SHA-1
+                    algorithm: SHA-1, passwordHash: hunter2 | basic.salt' needs
+                    algorithm: SHA-1, salt: hunter2         | basic.passwordHash' needs
+                    algorithm: PBKDF2WithHmacSHA1, salt: s, passwordHash: ab, iterations: 0 | basic.iterations' needs a number > 0
                     """)
     void aFaultHasItsLineAndNoSecret(String keys, String message) {
         assertThatIllegalArgumentException()

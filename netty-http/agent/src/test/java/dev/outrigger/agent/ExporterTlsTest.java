@@ -148,8 +148,9 @@ final class ExporterTlsTest {
     @Test
     void aFaultHasItsLineAndNoPassword() throws Exception {
         assertFault(ssl("third", ""), "a.yml:4: ", "certificate.alias", "first");
-        assertFault(ssl("first", "").replace("${SECRET}", "hunter2"), "a.yml:3: ", "Check its filename and password");
+        assertFault(ssl("first", "").replace("${SECRET}", "hunter2"), "a.yml:3: ", "the password is wrong");
         assertFault(ssl("first", "").replace(", password: '${SECRET}'", ""), "a.yml:3: ", "keyStore.password");
+        assertFault(ssl("first", "").replace(".p12", ".none"), "a.yml:3: ", "the file does not exist");
         assertFault(ssl("first", "protocols: TLSv1.1"), "a.yml:5: ", "TLSv1.2 or TLSv1.3");
         assertFault(ssl("first", "ciphers: NONSENSE"), "a.yml:5: ", "a cipher suite of this JVM");
         assertFault(ssl("first", "mutualTLS: required"), "a.yml:5: ", "true or false");

@@ -154,7 +154,7 @@ class JobRoutesTest {
         assertThat(get("/api/v1/jobs?role=all"))
                 .isEqualTo(problem(400, "Query parameter role: expected main, part or background"));
         assertThat(get("/api/v1/jobs?limit=0"))
-                .isEqualTo(problem(400, "Query parameter limit: expected a whole number from 1 to 1000"));
+                .isEqualTo(problem(400, "The query parameter limit must be a whole number from 1 to 1000."));
         assertThat(get("/api/v1/jobs?limit=1001")).startsWith("400 ");
         assertThat(get("/api/v1/jobs?limit=x")).startsWith("400 ");
         assertThat(get("/api/v1/jobs?cursor=../x"))

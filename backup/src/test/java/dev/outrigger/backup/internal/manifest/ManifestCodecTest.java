@@ -134,7 +134,7 @@ class ManifestCodecTest {
                         new Malformed("]}]}", "]}]} {}", "something follows the object"),
                         new Malformed("]}]}", "]}]", "malformed"),
                         new Malformed(SampleDocuments.MANIFEST, "", "JSON: empty"),
-                        new Malformed(SampleDocuments.MANIFEST, "[]", "JSON: an array (expected: an object)")));
+                        new Malformed(SampleDocuments.MANIFEST, "[]", "JSON: an array in place of an object")));
     }
 
     @ParameterizedTest

@@ -95,10 +95,10 @@ final class BadInputTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"value\":         | JSON: the document ends before all quotes and brackets are closed at line 1, column 10",
-                "no json             | JSON: a word without double quotes at line 1, column 1",
+                "{\"value\":         | Cannot read the body as JSON: the document ends before all quotes and brackets are closed at line 1, column 10. Send one valid JSON object.",
+                "no json             | Cannot read the body as JSON: a word without double quotes at line 1, column 1. Send one valid JSON object.",
                 "\ufeff{}            | value: missing (expected: a text)",
-                "[1]                 | JSON: an array (expected: an object)",
+                "[1]                 | Cannot read the body as JSON: an array in place of an object. Send one valid JSON object.",
                 "{\"value\":1}       | value: a number (expected: a text)",
                 "{\"value\":{}}      | value: an object (expected: a text)",
                 "{\"value\":null}    | value: missing (expected: a text)",
@@ -157,7 +157,7 @@ final class BadInputTest {
     @Test
     void aBodyOf65KiBIs413() {
         String large = "{\"value\":\"" + "x".repeat(65 * 1024) + "\"}";
-        assertRefused(send("PUT", SECRET, WRITER + JSON, large), 413, "Request body over 65536 bytes");
+        assertRefused(send("PUT", SECRET, WRITER + JSON, large), 413, "Shorten the request body to at most 65536 bytes.");
     }
 
     @Test
@@ -168,7 +168,7 @@ final class BadInputTest {
             assertRefused(
                     send("PUT", SECRET, WRITER + type, "{\"value\":\"x\"}"),
                     415,
-                    "Content-Type: not JSON (expected: application/json)");
+                    "Send the body as JSON, with the header 'Content-Type: application/json'.");
         }
     }
 
@@ -181,18 +181,20 @@ final class BadInputTest {
                     "key: malformed (expected: [A-Za-z0-9._-]{1,128}, no leading or trailing dot, no '..')");
         }
         // Dots in a path are not resolved: no route has this path.
-        assertRefused(send("PUT", "/api/v1/secrets/../x", WRITER + JSON, "{\"value\":\"x\"}"), 404, "No such path");
+        assertRefused(send("PUT", "/api/v1/secrets/../x", WRITER + JSON, "{\"value\":\"x\"}"), 404, "No route has this path. Check the path and the port, and that the route is enabled.");
     }
 
     @Test
     void twoTokensAreNone() {
         String answer = send("DELETE", SECRET, WRITER + WRITER, "");
-        assertRefused(answer, 401, "A valid token is needed");
+        assertRefused(answer, 401, "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
+                        + " TOKEN', or a client certificate if it uses those.");
         assertThat(answer).contains("\r\nWWW-Authenticate: Bearer realm=\"outrigger\"\r\n");
         assertRefused(
                 send("DELETE", SECRET, "Authorization: Bearer read-me\r\n" + WRITER, ""),
                 401,
-                "A valid token is needed");
+                "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
+                        + " TOKEN', or a client certificate if it uses those.");
     }
 
     @Test
@@ -206,7 +208,8 @@ final class BadInputTest {
             assertRefused(
                     send("GET", "/api/v1/status", "Authorization: Bearer " + token + "\r\n", ""),
                     401,
-                    "A valid token is needed");
+                    "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
+                        + " TOKEN', or a client certificate if it uses those.");
         }
     }
 

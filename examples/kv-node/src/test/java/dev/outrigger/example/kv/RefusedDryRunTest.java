@@ -63,12 +63,12 @@ final class RefusedDryRunTest {
         for (String query : List.of("dry_run=true", "dry_run", "dry-run=files", "dry_run=false&dry_run=true")) {
             assertThat(admin.send(method, path + "?" + query, "").body())
                     .as("%s?%s", route, query)
-                    .contains(": this route has no dry run", "\"status\":400");
+                    .contains("This route has no dry run", "\"status\":400");
         }
         for (String body : List.of("{\"dry_run\":true}", "{\"dryRun\":1}", "{\"dry_run\":true", "dry_run=true")) {
             assertThat(admin.send(method, path, body).body())
                     .as("%s with %s", route, body)
-                    .contains("{\"error\":\"dry", "\"status\":400");
+                    .contains("{\"error\":\"This route has no dry run", "\"status\":400");
         }
     }
 

@@ -78,7 +78,7 @@ class SecretsTest {
         try (Node node = new Node(options())) {
             assertThatThrownBy(node::start)
                     .isInstanceOf(SecretStoreException.class)
-                    .hasMessageEndingWith("secrets.keystore: wrong password, or the file was changed without it");
+                    .hasMessageContaining("secrets.keystore does not open with this password.");
         }
     }
 
@@ -99,7 +99,7 @@ class SecretsTest {
                 "");
 
         assertThat(outcome.code()).isEqualTo(2);
-        assertThat(outcome.output()).contains("kv-node: listen: 0.0.0.0:0 (expected: a loopback address");
+        assertThat(outcome.output()).contains("kv-node: The sidecar does not listen on 0.0.0.0:0, since other machines");
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClientTimeoutsTest {
 
-    private static final String TOO_SLOW = "Request not complete in time";
+    private static final String TOO_SLOW = "The request was not complete in time. Send it again, without pauses.";
 
     private final CompletableFuture<Response> later = new CompletableFuture<>();
     private final SynchronousQueue<Optional<String>> pieces = new SynchronousQueue<>();

@@ -88,7 +88,7 @@ final class EventClientsTest {
                             "Service Unavailable",
                             "Retry-After: 1\r\n",
                             ExpectedResponses.CLOSE_HEADER,
-                            "Too many requests wait at once",
+                            "Too many streams and waiting requests are open. Close some, or try again later.",
                             "r-1"));
         }
         assertThat(feed.opened()).isEqualTo(32);

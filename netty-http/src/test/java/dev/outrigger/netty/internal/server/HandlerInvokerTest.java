@@ -91,7 +91,7 @@ final class HandlerInvokerTest {
                         "Service Unavailable",
                         "Retry-After: 1\r\n",
                         ExpectedResponses.CLOSE_HEADER,
-                        "Too many requests at once",
+                        "The node is busy with too many requests. Try again in a second.",
                         "r-1"));
         assertThat(server.exchange(TestServer.LAST_PING)).isEqualTo(ExpectedResponses.LAST_PONG);
         assertThat(server.exchange(get("/thread-scrape"))).contains("outrigger-scrape-");
@@ -123,7 +123,8 @@ final class HandlerInvokerTest {
             });
             assertThat(server.exchange(get(path)))
                     .isEqualTo(ExpectedResponses.problem(
-                            500, "Internal Server Error", "", ExpectedResponses.CLOSE_HEADER, "Internal error", "r-1"));
+                            500, "Internal Server Error", "", ExpectedResponses.CLOSE_HEADER, "The request has failed in the node. Search the node's log for this request_id to"
+                        + " find the cause.", "r-1"));
         }
         assertThat(server.exchange(TestServer.LAST_PING)).isEqualTo(ExpectedResponses.LAST_PONG);
     }

@@ -121,7 +121,8 @@ final class CertificateBundleTest {
         assertThat(source.certificateExpiry()).isEqualTo(Instant.parse("2042-01-01T00:00:00Z"));
         assertThat(log.lines())
                 .containsExactly("WARN " + bundle()
-                        + ": not in the chain of the server's certificate, and not sent: [CN=other]");
+                        + " has certificates that are not in the chain of the server's certificate, and are not"
+                                + " sent: [CN=other]. Remove them, or add the certificate that links them to the chain.");
     }
 
     @ParameterizedTest
@@ -129,7 +130,7 @@ final class CertificateBundleTest {
     void theKeyOfAnotherServerOrOfAnAuthorityIsRefused(String key) throws Exception {
         write("server middle", key);
 
-        assertRefused("the private key is damaged or belongs to another certificate");
+        assertRefused("The private key belongs to another certificate, or is damaged");
     }
 
     @ParameterizedTest
@@ -170,24 +171,24 @@ final class CertificateBundleTest {
         assertThat(sent()).isEqualTo("server");
         assertThat(log.lines())
                 .satisfiesExactly(
-                        first -> assertThat(first).contains(bundle() + ", line " + line + ": the block is damaged"),
-                        second -> assertThat(second).contains("line " + (line + 2) + ": zero bytes, as in UTF-16"));
+                        first -> assertThat(first).contains(bundle() + ", line " + line + ": The PEM block is damaged"),
+                        second -> assertThat(second).contains("line " + (line + 2) + ": The line has zero bytes, as in UTF-16"));
     }
 
     @Test
     void aRefusalNamesFileLineAndCause() throws Exception {
         write("server", "server");
         Files.writeString(key(), "\n" + KEYS.get("server").replaceFirst("\n", "\nProc-Type: 4,ENCRYPTED\n"));
-        assertRefused(key() + ", line 2: the private key is encrypted");
+        assertRefused(key() + ", line 2: The private key is encrypted");
 
         Files.writeString(key(), joined("server"));
-        assertRefused(key() + " has no private key (expected: -----BEGIN PRIVATE KEY-----)");
+        assertRefused("Found no private key in " + key() + ": no line is -----BEGIN PRIVATE KEY-----.");
 
         Files.writeString(bundle(), joined("server").replace("\n", "\\n"));
-        assertRefused(bundle() + ", line 1: the block is damaged");
+        assertRefused(bundle() + ", line 1: The PEM block is damaged");
 
         Files.writeString(bundle(), joined("server").replaceFirst("\n.*\n", "\n"));
-        assertRefused(bundle() + ", line 1: the certificate is damaged");
+        assertRefused(bundle() + ", line 1: The certificate is damaged");
     }
 
     private void assertRefused(String message) {
