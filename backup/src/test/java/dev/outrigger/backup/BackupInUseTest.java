@@ -136,9 +136,9 @@ class BackupInUseTest {
                 .isEqualTo(
                         problem(
                                 409,
-                                "backup_id: 'good' is being restored since 2026-11-21T12:00:00Z by node node-1, job "
+                                "Backup 'good' is being restored since 2026-11-21T12:00:00Z by node node-1, job "
                                         + job
-                                        + " (expected: one that no restore uses; wait, or if that node is gone, append /restores/{restore_id} to the path of the backup and send DELETE)"));
+                                        + ". Wait until the restore has ended. Only if that node is gone for good, append /restores/{restore_id} to the path of the backup and send DELETE."));
         JsonObject restore = json(node.get("/backups" + AT_LOCATION))
                 .objects("backups")
                 .get(0)

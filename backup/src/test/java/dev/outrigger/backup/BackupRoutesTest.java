@@ -119,7 +119,7 @@ class BackupRoutesTest {
         String response = awaitResponse(submit(backupRequest("b1", "\"table_names\":[\"users\",\"none\"]")));
 
         assertThat(response)
-                .isEqualTo(problem(404, "table: 'none' (expected: one that exists). Tables: orders, users"));
+                .isEqualTo(problem(404, "There is no table 'none' that exists. Choose from: orders, users."));
         assertThat(node.jobs("backup")).isEmpty();
         assertThat(node.stored("b1").names()).isEmpty();
     }
@@ -285,7 +285,7 @@ class BackupRoutesTest {
     void aLocationOutsideTheRootsIs403() {
         assertThat(post("{\"backup_id\":\"b1\",\"location\":\"s3://other/x\"}"))
                 .isEqualTo(problem(
-                        403, "location: s3://other/x (expected: one at or under a configured root: s3://bucket)"));
+                        403, "The location s3://other/x is not allowed on this node. Use a location at or under one of these: s3://bucket."));
     }
 
     @Test
@@ -351,7 +351,7 @@ class BackupRoutesTest {
                 MemoryStore.Operation.STAT,
                 new StoreException(StoreException.Kind.WAIT, "no answer", "canary: /var/secret", null));
         assertThat(post(backupRequest("b1")))
-                .isEqualTo(problem(503, "The store of backups is not available: no answer") + " Retry-After: 5");
+                .isEqualTo(problem(503, "For now, the store of backups is not available. no answer.") + " Retry-After: 5");
     }
 
     @Test
@@ -361,14 +361,14 @@ class BackupRoutesTest {
         assertThat(response)
                 .isEqualTo("500 {\"backup_id\":\"b1\",\"job_id\":\"" + jobIdOf(response) + "\",\"tables\":[],"
                         + "\"status\":\"failed\","
-                        + "\"error\":\"the store of backups refuses: 403 AccessDenied\"}");
+                        + "\"error\":\"403 AccessDenied.\"}");
     }
 
     @Test
     void anUnusableStateDirectoryIsNamed() throws IOException {
         Files.move(directory.resolve("ops/tasks"), directory.resolve("moved"));
         assertThat(post(backupRequest("b1")))
-                .isEqualTo(problem(500, "The node cannot use its state directory; the log has the reason"));
+                .isEqualTo(problem(500, "The node cannot use its state directory: it does not exist. Check the path, and that its volume is mounted."));
     }
 
     @Test
@@ -380,7 +380,7 @@ class BackupRoutesTest {
                 .isEqualTo(
                         problem(
                                 507,
-                                "There is no space left at the location: writing (expected: space left). Free space there: delete old backups, and their old versions if the bucket keeps them"));
+                                "writing. Enlarge the disk or its quota, or remove other files from it. Even the deletion of a backup needs a little free space."));
     }
 
     @Test
@@ -415,7 +415,7 @@ class BackupRoutesTest {
         assertThat(node.backUp("b1")).startsWith("200 ");
 
         node.sidecar.lifecycle = Lifecycle.DRAINING;
-        String draining = problem(503, "The node is draining") + " Retry-After: 5";
+        String draining = problem(503, "The node is draining, and starts no job. Send the request to another node, or end the drain.") + " Retry-After: 5";
         assertThat(post(backupRequest("b2"))).isEqualTo(draining);
         assertThat(node.post("/restore", backupRequest("b1"))).isEqualTo(draining);
         assertThat(node.post("/backups/b1/verify", "{\"location\":\"" + TEST_LOCATION + "\"}"))
@@ -433,9 +433,9 @@ class BackupRoutesTest {
     @Test
     void requestsAfterCloseAre503() {
         node.backups.close();
-        assertThat(post(backupRequest("b1"))).isEqualTo(problem(503, "The node is shutting down") + " Retry-After: 5");
+        assertThat(post(backupRequest("b1"))).isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.") + " Retry-After: 5");
         assertThat(node.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}"))
-                .isEqualTo(problem(503, "The node is shutting down") + " Retry-After: 5");
+                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.") + " Retry-After: 5");
     }
 
     @Test

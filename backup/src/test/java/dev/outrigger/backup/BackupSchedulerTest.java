@@ -263,7 +263,7 @@ class BackupSchedulerTest {
         node.store().setHook(StoreHooks.refusing("403 AccessDenied"));
         node.advance(HOUR);
         awaitBackupJob(job -> job.string("state").equals("failed"));
-        assertThat(node.jobs("backup").get(0).string("last_error")).endsWith("refuses: 403 AccessDenied");
+        assertThat(node.jobs("backup").get(0).string("last_error")).endsWith("403 AccessDenied.");
         assertThat(MetricsText.of(node)).contains("outrigger_backup_ended_total{status=\"failed\"} 1");
     }
 

@@ -145,8 +145,9 @@ class BucketBackupsTest {
         s3.policy = (action, resource) -> !action.equals(missing);
         start(builder -> builder);
 
-        String reason = "403 AccessDenied (expected: the permission " + missing;
-        assertThat(at.check().message().orElseThrow()).contains(reason);
+        String reason = "Give the credentials the permission " + missing;
+        assertThat(at.check().message().orElseThrow()).endsWith("with 403 AccessDenied.");
+        assertThat(at.check().action().orElseThrow()).contains(reason);
         assertThat(at.backUp("b1")).startsWith("502").contains(reason);
     }
 
@@ -167,13 +168,13 @@ class BucketBackupsTest {
         start(builder -> builder);
         at.check();
         s3.answer("PutObject", Answer.error(400, "KMS.DisabledException"));
-        String reason = "PutObject: 400 KMS.DisabledException (expected: a KMS key that is enabled and answers)";
+        String reason = "with 400 KMS.DisabledException: it cannot use the KMS key.";
 
         try (LogCapture log = LogCapture.at(Level.WARN)) {
             String answer = at.backUp("b1");
             assertThat(answer).contains(reason);
             JsonObject job = at.node.await(TestNode.jobIdOf(answer), "failed");
-            assertThat(job.string("last_error")).isEqualTo("the store of backups refuses: " + reason);
+            assertThat(job.string("last_error")).contains("answered PutObject", reason);
             assertThat(job.longValue("waits")).isZero();
             await().until(() -> at.check().message().orElse("").contains(reason));
             assertThat(log.events())
@@ -225,7 +226,7 @@ class BucketBackupsTest {
                 .string("id");
 
         JsonObject result = at.node.await(scrub, "completed").object("result");
-        assertThat(at.node.get("/backups?location=" + ROOT)).contains("\"error\":\"the store of backups has archived");
+        assertThat(at.node.get("/backups?location=" + ROOT)).contains("\"error\":\"The store has archived");
         assertThat(result.longValue("backups")).isOne();
         assertThat(result.objects("damaged")).isEmpty();
         assertThat(result.optionalStrings("archived")).contains(List.of("b1", "b2", "b3", "b4"));

@@ -110,7 +110,7 @@ class CatalogRoutesTest {
         node.backUp("b1");
         assertThat(node.get("/backups/b2?location=" + TEST_LOCATION))
                 .isEqualTo(problem(
-                        404, "backup_id: 'b2' (expected: a backup that is there). The list of backups has their ids"));
+                        404, "There is no backup 'b2' at this location. Check the location, and take the id from its list of backups."));
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION))
                 .startsWith("200 {\"manifest\":{\"format_version\":1,")
                 .endsWith(
@@ -187,8 +187,8 @@ class CatalogRoutesTest {
         assertThat(node.delete("/backups/b1?location=" + TEST_LOCATION))
                 .isEqualTo(problem(
                         409,
-                        "backup_id: 'b1' is not deleted, since it has the last good copy of table orders"
-                                + " (expected: last=true to delete it all the same)"));
+                        "Backup 'b1' is not deleted, since it has the last good copy of table orders"
+                                + ". Make and verify a newer backup first. With last=true it is deleted all the same, and that copy may be lost for good."));
         assertThat(node.jobs("gc")).isEmpty();
         node.backUp("b2");
         assertThat(node.delete("/backups/b1?location=" + TEST_LOCATION)).startsWith("202 ");
@@ -258,7 +258,7 @@ class CatalogRoutesTest {
                 .isEqualTo(
                         problem(
                                 404,
-                                "backup_id: 'b1' (expected: one that is unfinished). Leave out unfinished=true to delete a finished one"));
+                                "There is no unfinished backup 'b1' at this location. Check id and location, or leave out unfinished=true to delete a finished backup."));
         try (TestNode other = new TestNode(directory.resolve("other"))) {
             Backups backups = Backups.builder(
                             "node-2", "kv-node", "1.0", other.tables, other.tables, directory.resolve("ops2"))
@@ -276,7 +276,7 @@ class CatalogRoutesTest {
             node.store().setHook(StoreHooks.NONE);
             assertThat(other.delete("/backups/b1?unfinished=true&location=" + TEST_LOCATION))
                     .isEqualTo(problem(
-                            409, "backup_id: 'b1' (expected: one that no job is writing; cancel the job instead)"));
+                            409, "Backup 'b1' is still being written by a job of this node. Cancel that job instead."));
         }
         String gc = node.post("/gc", LOCATION);
         assertThat(node.await(jobIdOf(gc), "completed").object("result").optionalStrings("given_up"))

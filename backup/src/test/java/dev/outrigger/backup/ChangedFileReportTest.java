@@ -166,7 +166,7 @@ class ChangedFileReportTest {
                 .startsWith("403 ");
         assertThat(node.delete("/changed-files/users" + AT + version))
                 .isEqualTo(problem(
-                        404, "table: 'users' (expected: one for which writer node-1 has recorded changed files)"));
+                        404, "Writer node-1 has recorded no changed files of table 'users'. Check table, writer and location against the list of changed files."));
         assertThat(node.get("/changed-files")).isEqualTo(problem(400, "Missing query parameter: location"));
         assertThat(json(node.get(LIST)).objects("records")).hasSize(1);
     }

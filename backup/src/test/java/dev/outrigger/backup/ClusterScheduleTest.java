@@ -170,7 +170,7 @@ class ClusterScheduleTest {
     void allMembersTellOfAFailedBackupUntilAnyOfThemMakesAGoodOne() throws Exception {
         cluster.nodes.values().forEach(node -> node.store.setHook(StoreHooks.refusing("403 AccessDenied")));
         advance(1);
-        String failure = "failed: the store of backups refuses: 403 AccessDenied";
+        String failure = "failed: 403 AccessDenied.";
         awaitLatestFailure(failure);
         List<TestCluster.Node> nodes = cluster.nodes.values().stream()
                 .sorted(Comparator.comparing(node -> node.jobs("backup").isEmpty()))

@@ -135,9 +135,9 @@ class DroppedTableTest {
                 .isEqualTo(problem(409, "Table 'users' still exists, so it cannot be marked as dropped."
                 + " Check the name, or send the request after the table has been dropped."));
         assertThat(declare("order", ""))
-                .isEqualTo(problem(404, "table: 'order' (expected: one in a backup of writer node-1)"));
+                .isEqualTo(problem(404, "No backup of writer node-1 has a table 'order'. Check table, writer and location against the list of backups."));
         assertThat(declare("orders", "&writer=node-2"))
-                .isEqualTo(problem(404, "table: 'orders' (expected: one in a backup of writer node-2)"));
+                .isEqualTo(problem(404, "No backup of writer node-2 has a table 'orders'. Check table, writer and location against the list of backups."));
         assertThat(declare("orders", "&writer=")).startsWith("400 {\"error\":\"writer: ");
         assertThat(responseText(node.send(Method.PUT, "/dropped-tables/orders", "")))
                 .isEqualTo(problem(400, "Missing query parameter: location"));

@@ -32,8 +32,8 @@ class LatestBackupTest {
 
     private static final Duration DAY = Duration.ofDays(1);
     private static final String GOOD = "the last backup recorded on this node was completed 0 min ago";
-    private static final String NO_ANSWER = "the store of backups is not available: no answer";
-    private static final String REFUSED = "failed: the store of backups refuses: 403 AccessDenied";
+    private static final String NO_ANSWER = "For now, the store of backups is not available. no answer.";
+    private static final String REFUSED = "failed: 403 AccessDenied.";
     private static final String METRIC = "outrigger_backup_latest_failure_timestamp_seconds";
 
     private static final Hook REFUSING_WRITES = new Hook() {
@@ -267,7 +267,7 @@ class LatestBackupTest {
         node.advance(Duration.ofMinutes(5));
         node.await(first, "failed");
         node.store().setHook(StoreHooks.NONE);
-        assertShown("given_up", "was given up: the store of backups refuses: 403 AccessDenied");
+        assertShown("given_up", "was given up: 403 AccessDenied.");
     }
 
     private void cancel(String job) {

@@ -29,7 +29,7 @@ class LocationCheckTest {
 
     private static final String ROOT = "s3://bucket";
     private static final String REFUSED =
-            "no backup can be written at s3://bucket: the store of backups refuses: 403 AccessDenied";
+            "No backup can be written at s3://bucket. 403 AccessDenied.";
 
     @TempDir
     Path directory;
@@ -170,7 +170,7 @@ class LocationCheckTest {
         awaitFailure(REFUSED);
 
         node.clock.advance(Duration.ofSeconds(15));
-        awaitFailure(REFUSED + "; no backup can be written at s3://bucket/hangs: it has not answered for 15 s");
+        awaitFailure(REFUSED + " No backup can be written at s3://bucket/hangs. It has not answered for 15 s.");
 
         node.close();
         assertThat(Thread.getAllStackTraces().keySet())
@@ -199,7 +199,7 @@ class LocationCheckTest {
         node = real.node;
 
         assertThat(real.check().message().orElseThrow())
-                .contains(missing + ": ", "does not exist, or its disk is not mounted");
+                .contains(missing + ". ", "for backups does not exist");
         assertThat(outer).isEmptyDirectory();
 
         Files.createDirectory(missing);

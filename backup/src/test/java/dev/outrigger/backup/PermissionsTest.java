@@ -162,7 +162,7 @@ class PermissionsTest {
         List<String> answers = node(7001, "022", "data", "/backups/b1/verify", "backup b2", "restore b2");
         shell("chown -R 7001 backups");
 
-        assertThat(answers.get(0)).contains("permission denied for " + directory.resolve(LOCATION + "/pieces"));
+        assertThat(answers.get(0)).contains(denied(LOCATION + "/pieces"));
         assertCompleted(answers.subList(1, 3));
         assertThat(node(7001, "022", "data", "/backups/b1/verify", "list").get(1))
                 .doesNotContain("\"status\":\"damaged\"");
@@ -194,7 +194,7 @@ class PermissionsTest {
     }
 
     private String denied(String path) {
-        return "permission denied for " + directory.resolve(path) + " (";
+        return directory.resolve(path) + ": permission is denied.";
     }
 
     private static void assertCompleted(List<String> jobs) {

@@ -111,9 +111,9 @@ class ProcessEnvironmentTest {
             List<String> properties =
                     List.of("-Dhttps.proxyHost=127.0.0.1", "-Dhttps.proxyPort=" + proxy.port(), "-Dhttps.proxyUser=me");
             assertThat(node(keys, with(properties, "-Dhttps.proxyPassword=p@ss"), "s3://backups/kv"))
-                    .contains("backup: 502", "the certificate is not accepted");
+                    .contains("backup: 502", "the certificate of the server is not accepted");
             assertThat(node(keys, with(properties, "-Dhttps.proxyPassword=wrong"), "s3://backups/kv"))
-                    .contains("backup: 502", "407 (expected: the right user and password for the proxy)");
+                    .contains("backup: 502", "with 407: it needs a user and password");
         }
     }
 
@@ -147,7 +147,7 @@ class ProcessEnvironmentTest {
                     .doesNotContain("foreign thread");
         }
         assertThat(node(with(keys, "AWS_ENDPOINT_URL=http://typo.test:1"), names, "s3://backups/kv"))
-                .containsPattern("backup: 503.*unknown host.*; the host is typo.test:1");
+                .containsPattern("backup: 503.*Cannot connect to http://typo.test:1 .*the host name is unknown");
     }
 
     @Test
@@ -155,7 +155,7 @@ class ProcessEnvironmentTest {
         assertThat(node(List.of("OUTRIGGER_S3_ENDPOINT=http://127.0.0.1:1"), List.of(), "s3://backups/kv"))
                 .contains(
                         "backup: 503",
-                        "no credentials (expected: some in the settings, or where the AWS SDK looks for them)");
+                        "There are no credentials for s3://backups/kv. Set AWS_ACCESS_KEY_ID");
     }
 
     @Test
@@ -172,7 +172,7 @@ class ProcessEnvironmentTest {
             assumeTrue(disk.isMounted(), "this process may not mount");
             String output = node(List.of("LC_ALL=C.UTF-8", "LANGUAGE=de"), List.of(), root.toString());
 
-            assertThat(output).contains("check: no backup can be written", "not a read-only one", "backup: 502");
+            assertThat(output).contains("check: No backup can be written", "the file system is read-only", "backup: 502");
             assumeFalse(output.contains("Read-only file system"), "the C library has no translations");
         }
     }

@@ -229,12 +229,12 @@ class RestoreRoutesTest {
         node.tables.remove(USERS);
         assertThat(post(backupRequest("b2")))
                 .isEqualTo(problem(
-                        404, "backup_id: 'b2' (expected: a backup that is there). The list of backups has their ids"));
+                        404, "There is no backup 'b2' at this location. Check the location, and take the id from its list of backups."));
         assertThat(post(backupRequest("b1", "\"table_names\":[\"none\"]")))
-                .isEqualTo(problem(400, "table: 'none' (expected: one that is in the backup). Tables: orders, users"));
+                .isEqualTo(problem(400, "There is no table 'none' that is in the backup. Choose from: orders, users."));
         assertThat(post("{\"backup_id\":\"b1\",\"location\":\"s3://other/x\"}")).startsWith("403 ");
         node.tables.usableBytes(3);
-        assertThat(post(backupRequest("b1"))).startsWith("507 {\"error\":\"space: 3 bytes here (expected: >= ");
+        assertThat(post(backupRequest("b1"))).startsWith("507 {\"error\":\"The restore needs  ");
         node.tables.usableBytes(Long.MAX_VALUE);
         node.store().delete(new ObjectName("shard-0-users-b1.tar.zst"));
         assertThat(post(backupRequest("b1"))).isEqualTo(problem(422, "file: shard-0-users-b1.tar.zst is missing"));
@@ -260,7 +260,7 @@ class RestoreRoutesTest {
                 backups.install(other.sidecar);
                 other.sidecar.start();
                 assertThat(other.post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")))
-                        .isEqualTo(problem(422, "product: 'kv-node' (expected: 'other')"));
+                        .isEqualTo(problem(422, "Backup 'b1' was made by the product 'kv-node', but this node is 'other'. Choose a backup of this product, or check the location."));
             }
         }
     }
@@ -287,7 +287,7 @@ class RestoreRoutesTest {
         node.backups.close();
 
         assertThat(post(backupRequest("b1", "\"table_names\":[\"orders\"]")))
-                .isEqualTo(problem(503, "The node is shutting down") + " Retry-After: 5");
+                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.") + " Retry-After: 5");
         assertThat(node.plans.list()).isEmpty();
     }
 
@@ -369,6 +369,6 @@ class RestoreRoutesTest {
         });
         assertThat(post(backupRequest("b1", "\"restore_mode\":\"overwrite\"")))
                 .isEqualTo(problem(
-                        507, "The job cannot be recorded, since the node's state directory is full. Free space there"));
+                        507, "The job cannot be recorded, since the node's state directory is full. Free space on its disk, or enlarge it."));
     }
 }

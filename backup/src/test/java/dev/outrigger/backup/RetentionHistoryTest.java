@@ -163,7 +163,7 @@ class RetentionHistoryTest {
                                 + backup.optionalString("retention").orElse("unknown")))
                 .containsExactlyInAnyOrder(
                         "b1: retention rule default may delete it at an age of PT168H",
-                        "b2: stays: newer good backups of retention rule default: 0 (expected: >= 1)",
+                        "b2: stays: newer good backups of retention rule default: 0 of the 1 that it keeps",
                         "other: unknown");
         assertThat(json(node.get("/backups/b1?location=" + location)).string("retention"))
                 .isEqualTo("retention rule default may delete it at an age of PT168H");

@@ -114,7 +114,7 @@ class TypedLocationTest {
         assertThat(backUp("file://" + root + "/..%2Foutside")).startsWith("400 ");
         assertThat(backUp("file://" + root + "/way%20out"))
                 .startsWith("403 ")
-                .contains("has a symbolic link that leads out of the roots", "root: file://" + root + ")");
+                .contains("has a symbolic link that leads out of the allowed locations", "these: file://" + root + ".");
         assertThat(outside).isEmptyDirectory();
     }
 

@@ -59,8 +59,8 @@ class AllowedLocationsTest {
     @Test
     void aRefusalNamesTheLocationAndTheRoots() {
         assertThatThrownBy(() -> roots.check(Location.parse("s3://others/x/")))
-                .hasMessage("location: s3://others/x (expected: one at or under a configured root: file://" + root
-                        + ", s3://backups/prod)");
+                .hasMessage("The location s3://others/x is not allowed on this node. Use a location at or under one of these: file://" + root
+                        + ", s3://backups/prod.");
     }
 
     @Test
@@ -156,8 +156,8 @@ class AllowedLocationsTest {
                 .hasMessageStartingWith("file://" + root + ": ")
                 .extracting("reason")
                 .isEqualTo(
-                        "the directory of the root does not exist, or its disk is not mounted (expected: a directory at "
-                                + root + ")");
+                        "The directory " + root + " for backups does not exist or cannot be entered. Mount its disk, create it"
+ + " or check its permissions: the node does not create it.");
         assertNotAllowed("file://" + outside);
     }
 

@@ -37,7 +37,7 @@ class ObjectStoresTest {
         ObjectStores stores = stores(allowed);
         stores.close();
         stores.close();
-        assertThatThrownBy(() -> stores.open(allowed)).hasMessage("the node closes");
+        assertThatThrownBy(() -> stores.open(allowed)).hasMessage("The node is shutting down. Try again after its restart.");
     }
 
     @Test

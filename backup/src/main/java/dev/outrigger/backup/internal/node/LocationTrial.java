@@ -7,7 +7,6 @@ import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.IoCause;
 import dev.outrigger.text.Sentences;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
 /**
  * Tries one location again and again, each time on a new thread, since a disk or a store may hang. Safe for use by many threads.
@@ -36,6 +36,9 @@ final class LocationTrial {
 
     /** Our words for these causes say less than the exception. */
     private static final Set<IoCause> NEED_DETAILS = Set.of(IoCause.UNKNOWN, IoCause.UNTRUSTED, IoCause.TLS);
+
+    /** Finds the failures that a node meets if it may only read. */
+    private static final Pattern DENIAL = Pattern.compile("AccessDenied(?!: the (quota|account))|permission is denied|read-only");
 
     private final Location location;
     private final boolean onlyRead;
@@ -190,19 +193,12 @@ final class LocationTrial {
                     ? Repositories.describe(io)
                     : "The test of the location has failed unexpectedly. The log has the error.";
         }
-        return store.kind() == StoreException.Kind.REFUSED && !(store instanceof StoreFullException) && !onlyRead && isListable()
-                ? Sentences.join(store.reason(), "If this node only restores from the location, name it in backup-only-read")
+        return !onlyRead && DENIAL.matcher(store.reason()).find()
+                ? Sentences.join(store.reason(), "If this node may read the location and only restores from it, name it in backup-only-read")
                 : store.reason();
     }
 
-    private boolean isListable() {
-        try {
-            tryAt(location, Depth.READ);
-            return true;
-        } catch (IOException | RejectedRequestException | RuntimeException e) {
-            return false;
-        }
-    }
+    
 
     
 

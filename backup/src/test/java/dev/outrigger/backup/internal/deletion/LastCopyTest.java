@@ -52,8 +52,8 @@ class LastCopyTest {
     private void assertRefused(String id, String reason) {
         assertThatThrownBy(() -> requireOtherCopies(id))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessage("backup_id: '" + id + "' is not deleted, since " + reason
-                        + " (expected: last=true to delete it all the same)");
+                .hasMessage("Backup '" + id + "' is not deleted, since " + reason
+                        + ". Make and verify a newer backup first. With last=true it is deleted all the same, and that copy may be lost for good.");
     }
 
     private void verify(String id) throws Exception {

@@ -89,8 +89,8 @@ class RestoreDeletionRaceTest {
         assertThatThrownBy(() ->
                         new BackupDeletion(location.context(), location.repository(location.store)).begin(ID, true))
                 .hasMessage(
-                        "backup_id: 'b1' is being restored since 2026-01-01T00:00:00Z by node node-2, job job-7"
-                                + " (expected: one that no restore uses; wait, or if that node is gone, append /restores/{restore_id} to the path of the backup and send DELETE)");
+                        "Backup 'b1' is being restored since 2026-01-01T00:00:00Z by node node-2, job job-7"
+                                + ". Wait until the restore has ended. Only if that node is gone for good, append /restores/{restore_id} to the path of the backup and send DELETE.");
         assertThat(location.names()).isEqualTo(before);
         new BackupMarkers(location.store).remove(RESTORE);
         assertThat(delete(location.store)).isTrue();

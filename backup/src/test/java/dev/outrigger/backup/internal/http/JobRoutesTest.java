@@ -201,15 +201,15 @@ class JobRoutesTest {
         Task task = taskQueue.enqueue("backup", "");
         draining = true;
         assertThat(post("/api/v1/jobs/" + task.id() + "/cancel")).startsWith("200 ");
-        assertThat(post("/api/v1/jobs/" + task.id() + "/retry")).isEqualTo(problem(503, "The node is draining") + " 5");
+        assertThat(post("/api/v1/jobs/" + task.id() + "/retry")).isEqualTo(problem(503, "The node is draining, and starts no job. Send the request to another node, or end the drain.") + " 5");
         draining = false;
         taskQueue.enqueue("backup", "");
         taskQueue.enqueue("backup", "");
         taskQueue.enqueue("backup", "");
-        assertThat(post("/api/v1/jobs/" + task.id() + "/retry")).isEqualTo(problem(503, "Too many jobs wait") + " 5");
+        assertThat(post("/api/v1/jobs/" + task.id() + "/retry")).isEqualTo(problem(503, "Too many jobs are waiting on this node. Try again when some have ended, or cancel those that you do not need.") + " 5");
         taskQueue.queue().close();
         assertThat(post("/api/v1/jobs/" + task.id() + "/retry"))
-                .isEqualTo(problem(503, "The node is shutting down") + " 5");
+                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.") + " 5");
     }
 
     @Test

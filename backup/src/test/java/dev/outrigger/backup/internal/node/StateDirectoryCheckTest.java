@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class StateDirectoryCheckTest {
         assumeFalse(Files.getFileStore(FORBIDDEN).isReadOnly());
 
         HealthResult result = new StateDirectoryCheck(FORBIDDEN, List::of, () -> {}).check();
-        assertThat(result.message()).hasValue("no backup or restore can start: permission denied in /sys");
-        assertThat(result.action()).hasValue("Let the user of this process write to /sys and all that is in it");
+        assertThat(result.message()).hasValue("No backup or restore can start, since the state directory /sys cannot be written: permission is denied.");
+        assertThat(result.action()).hasValue(IoCause.DENIED.remedy());
     }
 }

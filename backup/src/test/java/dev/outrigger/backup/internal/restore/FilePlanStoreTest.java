@@ -149,7 +149,7 @@ class FilePlanStoreTest {
     void theStoreIsLockedForOtherProcesses() {
         assertThatThrownBy(() -> FilePlanStore.open(directory.resolve("plans")))
                 .isInstanceOf(IOException.class)
-                .hasMessageEndingWith("or by another store of this one (expected: not in use)");
+                .hasMessageEndingWith("Stop that one, or give each node its own state directory.");
     }
 
     @Test
@@ -158,7 +158,7 @@ class FilePlanStoreTest {
         store.close();
         assertThatThrownBy(() -> store.write(R1, PlanStore.ABSENT, bytes("a")))
                 .isInstanceOf(IOException.class)
-                .hasMessage("plan store: closed (expected: open)");
+                .hasMessage("the plan store is closed");
         assertThat(file("r1.plan")).doesNotExist();
     }
 

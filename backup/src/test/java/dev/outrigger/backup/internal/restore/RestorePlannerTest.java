@@ -155,7 +155,7 @@ class RestorePlannerTest {
         assertRefused(
                 request(RestoreMode.OVERWRITE, Map.of(), "users", "other"),
                 Reason.MALFORMED,
-                "table: 'other' (expected: one that is in the backup). Tables: orders, users");
+                "There is no table 'other' that is in the backup. Choose from: orders, users.");
     }
 
     @Test
@@ -165,7 +165,7 @@ class RestorePlannerTest {
         assertRefused(
                 absent,
                 Reason.NOT_FOUND,
-                "backup_id: 'b2' (expected: a backup that is there). The list of backups has their ids");
+                "There is no backup 'b2' at this location. Check the location, and take the id from its list of backups.");
         edit("\"status\":\"completed\",\"storage\"", "\"status\":\"deleting\",\"storage\"");
         assertRefused(
                 overwrite(),
@@ -176,7 +176,7 @@ class RestorePlannerTest {
     @Test
     void aBackupOfAnotherProductIsRejected() throws Exception {
         edit("\"kv-node\",\"kv_node_version\"", "\"sql-node\",\"sql_node_version\"");
-        assertRefused(overwrite(), Reason.UNUSABLE, "product: 'sql-node' (expected: 'kv-node')");
+        assertRefused(overwrite(), Reason.UNUSABLE, "Backup 'b1' was made by the product 'sql-node', but this node is 'kv-node'. Choose a backup of this product, or check the location.");
     }
 
     @Test
@@ -216,7 +216,7 @@ class RestorePlannerTest {
         fixture.tables.usableBytes(100);
         assertThatThrownBy(() -> run(overwrite()))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessageMatching("space: 100 bytes here \\(expected: >= \\d+\\)\\. Free space .*");
+                .hasMessageMatching("The restore needs \\d+ bytes, but this node has only 100 free\\. Free space .*");
         assertThat(fixture.tables.contents()).isEqualTo(fixture.before);
     }
 

@@ -97,7 +97,7 @@ class CalendarRuleTest {
                                 4L,
                                 "weekly: 2026-W49, monthly: 2026-11, yearly: 2026; it has the last good copy of table c."
                                         + " Newer backups do not have table c. If it was dropped on purpose: PUT /dropped-tables/c?location=s3://bucket/backups"),
-                        entry(6L, "newer good backups of retention rule default: 1 (expected: >= 2)"),
+                        entry(6L, "newer good backups of retention rule default: 1 of the 2 that it keeps"),
                         entry(7L, "daily: 2026-12-03, weekly: 2026-W49, monthly: 2026-12, yearly: 2026"));
     }
 

@@ -157,7 +157,7 @@ class RetentionTest {
                                 Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"), LibraryNames.unchanged(), LOCATION)
                         .values())
                 .containsExactly(
-                        new Keep("newer good backups of retention rule default: 0 (expected: >= 1)"),
+                        new Keep("newer good backups of retention rule default: 0 of the 1 that it keeps"),
                         new Keep("this node has no retention rule other"),
                         new Keep("no retention rule applies to it"),
                         new Delete(keepLast(1)),

@@ -123,7 +123,7 @@ class FileTaskStoreTest {
     void aProcessThatOpensTheStoreTwiceStillKeepsOthersOut() throws Exception {
         try (FileTaskStore store = FileTaskStore.open(directory())) {
             assertReason(Reason.LOCKED, () -> FileTaskStore.open(directory()));
-            assertThat(OtherProcess.errorOf(Opening.class, directory())).contains("(expected: not in use)");
+            assertThat(OtherProcess.errorOf(Opening.class, directory())).contains("is in use by another process");
             assertThat(store.put(task("one"))).isTrue();
         }
         assertThat(OtherProcess.errorOf(Opening.class, directory())).isEmpty();

@@ -15,6 +15,7 @@ import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStoreContract;
 import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.text.IoCause;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
@@ -232,7 +233,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
             assertThatThrownBy(in::readAllBytes)
                     .isInstanceOf(EOFException.class)
                     .hasMessageStartingWith("object: b1-cluster-metadata.json ended ")
-                    .hasMessageEndingWith(" bytes early (expected: 100000 bytes)");
+                    .hasMessageEndingWith(" bytes before its length of 100000");
         }
     }
 
@@ -255,12 +256,11 @@ class DirectoryStoreTest extends ObjectStoreContract {
         String temporary = real + "/.b1.json.0123456789abcdef.part";
 
         assertThat(DiskErrors.translate(new AccessDeniedException(real + "/b1.json"), DiskErrors.Access.READ, at))
-                .hasMessage(at + ": reading: permission denied for " + link + "/b1.json"
-                        + " (expected: files and a directory that this node may read and write)");
+                .hasMessage("Cannot read " + link + "/b1.json: permission is denied. " + IoCause.DENIED.remedy());
         assertThat(DiskErrors.translate(new AccessDeniedException(real.toString()), DiskErrors.Access.READ, at))
-                .hasMessageContaining("permission denied for " + link + " (");
+                .hasMessageContaining(link + ": permission is denied.");
         assertThat(DiskErrors.translate(new AccessDeniedException(temporary), DiskErrors.Access.WRITE, at))
-                .hasMessageContaining("permission denied for " + link + " (");
+                .hasMessageContaining(link + ": permission is denied.");
         assertThat(DiskErrors.translate(
                         new FileSystemException(temporary, null, "Input/output error"), DiskErrors.Access.WRITE, at))
                 .hasMessageContaining("Input/output error for " + link + "/b1.json (");

@@ -56,8 +56,8 @@ class FullDiskTest {
                     }
                 })
                 .isInstanceOf(StoreFullException.class)
-                .hasMessageStartingWith("file:///dev: reading: ")
-                .hasMessageEndingWith(" (expected: space left)");
+                .hasMessageStartingWith("file:///dev: Cannot read /dev: the disk is full. ")
+                .hasMessageEndingWith("Even the deletion of a backup needs a little free space.");
     }
 
     /** The C library translates its messages, and Java passes them on. */

@@ -88,7 +88,7 @@ class AmazonRulesTest {
             s3.answer("PutObject", Answer.error(Integer.parseInt(error.substring(0, 3)), error.substring(4)));
             StoreException failure = failure(() -> store.replace(NAME, new byte[1]));
             assertThat(failure.kind()).as(error).isEqualTo(refused.contains(error) ? Kind.REFUSED : Kind.WAIT);
-            assertThat(failure.reason()).startsWith("PutObject: " + error + " (expected: ");
+            assertThat(failure.reason()).contains("answered PutObject for ", " with " + error);
         }
     }
 
@@ -98,8 +98,8 @@ class AmazonRulesTest {
         ObjectStore store = store();
         s3.answer(".*", Answer.error(400, "ExpiredToken"));
         assertThat(failure(() -> store.stat(NAME)).describe())
-                .isEqualTo(
-                        "the store of backups is not available: GetObject: 400 ExpiredToken (expected: a valid session token)");
+                .startsWith("For now, the store of backups is not available. The store at " + s3.endpoint() + " answered GetObject")
+                .contains("with 400 ExpiredToken: the session token has expired");
         s3.answer(".*", Answer.error(400, "InvalidToken"));
         assertThat(failure(() -> store.stat(NAME)).kind()).isEqualTo(Kind.REFUSED);
         s3.answer("HeadObject", Answer.error(403, ""));
@@ -114,7 +114,7 @@ class AmazonRulesTest {
         assertThat(store.stat(NAME)).isEmpty();
         store.replace(NAME, new byte[1]);
         assertThat(failure(() -> store.stat(NAME)).reason())
-                .isEqualTo("GetObject: 403 AccessDenied (expected: the permission s3:GetObject)");
+                .contains("answered GetObject", "403 AccessDenied. Give the credentials the permission s3:GetObject.");
     }
 
     @Test
@@ -123,8 +123,7 @@ class AmazonRulesTest {
                 "ListMultipartUploads",
                 Answer.xml("<ListMultipartUploadsResult><IsTruncated>true</IsTruncated></ListMultipartUploadsResult>"));
         assertThat(failure(store()::unfinished).describe())
-                .startsWith(
-                        "the store of backups does not work correctly: ListMultipartUploads: the list of uploads is cut");
+                .contains("has cut the list of open uploads");
     }
 
     @Test
@@ -132,8 +131,7 @@ class AmazonRulesTest {
         assertThat(store().list("", "", 1)).isEmpty();
         s3.region = "eu-west-3";
         assertThat(failure(() -> store().list("", "", 1)).reason())
-                .isEqualTo(
-                        "ListObjectsV2: 400 AuthorizationHeaderMalformed (expected: the region of the bucket in s3-region, eu-west-3)");
+                .endsWith("400 AuthorizationHeaderMalformed: the region is wrong. Set s3-region to eu-west-3.");
         assertThat(store(s3.settings(), Map.of("AWS_REGION", "eu-west-3")).list("", "", 1))
                 .isEmpty();
         assertThat(store(s3.settings().region("eu-west-3"), Map.of("AWS_REGION", "other"))
@@ -151,7 +149,7 @@ class AmazonRulesTest {
     @Test
     void aBucketThatDemandsAKmsKeyGetsItWithEachObject() throws Exception {
         s3.demandedKey = Optional.of("arn:aws:kms:us-east-1:111122223333:key/1");
-        assertThat(failure(() -> store().probe("n")).reason()).contains("PutObject: 403 AccessDenied", "s3-kms-key");
+        assertThat(failure(() -> store().probe("n")).reason()).contains("answered PutObject", "403 AccessDenied",  "s3-kms-key");
 
         ObjectStore store = store(s3.settings().kmsKey(s3.demandedKey.get()), Map.of());
         assertThat(store.probe("n")).isEqualTo(new StoreCapabilities(true, true));
@@ -160,7 +158,7 @@ class AmazonRulesTest {
         // Otherwise only shards above one part would fail.
         s3.policy = (action, resource) -> !action.equals("kms:Decrypt");
         assertThat(failure(() -> store.probe("n")).reason())
-                .isEqualTo("GetObject: 403 AccessDenied (expected: the permission kms:Decrypt on the KMS key)");
+                .contains("answered GetObject", "403 AccessDenied", "Give them the permission kms:Decrypt on that key.");
     }
 
     @Test
@@ -214,7 +212,7 @@ class AmazonRulesTest {
         assertThat(failure(() -> store(s3.settings(), Map.of("HTTP_PROXY", "socks5://p:1"))
                                 .stat(NAME))
                         .describe())
-                .startsWith("the store of backups refuses: HTTP_PROXY: not usable");
+                .startsWith("The proxy in HTTP_PROXY is malformed");
     }
 
     @ParameterizedTest

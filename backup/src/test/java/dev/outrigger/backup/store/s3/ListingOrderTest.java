@@ -102,7 +102,7 @@ class ListingOrderTest {
         for (String body : List.of("", "<html><body>Welcome</body></html>", "<ListAllMyBucketsResult/>")) {
             server.fault = call -> Optional.of(Answer.xml(body));
 
-            assertThatThrownBy(this::all).hasMessageContaining("the answer is no listing");
+            assertThatThrownBy(this::all).hasMessageContaining("something that is no listing");
         }
     }
 
@@ -131,7 +131,7 @@ class ListingOrderTest {
                 + "<NextKeyMarker>" + ("p/a".equals(call.query().get("key-marker")) ? "p/b" : "p/a")
                 + "</NextKeyMarker></ListMultipartUploadsResult>"));
 
-        assertThatThrownBy(store::unfinished).hasMessageContaining("the list of uploads is cut");
+        assertThatThrownBy(store::unfinished).hasMessageContaining("has cut the list of open uploads");
     }
 
     private void listAs(String names, boolean tokens) {
@@ -150,9 +150,8 @@ class ListingOrderTest {
                 .isInstanceOfSatisfying(
                         StoreException.class,
                         e -> assertThat(e.describe())
-                                .isEqualTo(
-                                        "the store of backups does not work correctly: ListObjectsV2: the pages of a"
-                                                + " listing are not in ascending order, so backups could be overlooked."
-                                                + " Copy the backups to a bucket that sorts its listings by name, and use that one"));
+                                .endsWith(
+ "sends the pages of a listing out of order, so backups could be overlooked."
+                                                + " Copy the backups to a bucket that sorts its listings by name, and use that one."));
     }
 }

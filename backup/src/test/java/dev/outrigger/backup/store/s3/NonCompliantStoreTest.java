@@ -136,8 +136,7 @@ class NonCompliantStoreTest {
             store.replace(NAME, ObjectStoreContract.content(LARGE.length + 1));
             assertThatThrownBy(in::readAllBytes)
                     .isInstanceOf(ChangedObjectException.class)
-                    .hasMessage("object: " + NAME
-                            + " was replaced or deleted while it was read (expected: the same object to its end)");
+                    .hasMessageStartingWith("The file " + NAME + " was replaced or deleted while it was read.");
         }
     }
 
@@ -150,9 +149,9 @@ class NonCompliantStoreTest {
     @Test
     void theRegionOfABucketElsewhereIsNamed() {
         proxy.plan((step, nth) -> Fault.OTHER_REGION);
-        String reason = "(expected: the region of the bucket in s3-region, eu-west-3)";
+        String reason = "the region is wrong. Set s3-region to eu-west-3.";
         assertThatThrownBy(() -> store.putIfAbsent(NAME, HELLO))
-                .hasMessage("s3://backups/p: PutObject: 301 PermanentRedirect " + reason);
+                .hasMessageEndingWith("PutObject for s3://backups/p with 301 PermanentRedirect: " + reason);
         assertThatThrownBy(() -> store.stat(NAME)).hasMessageEndingWith(reason);
     }
 
@@ -160,7 +159,7 @@ class NonCompliantStoreTest {
     void theProbeDetectsIgnoredWrites() {
         proxy.plan((step, nth) -> step == RequestType.PUT ? Fault.IGNORED : Fault.NONE);
         assertThatThrownBy(() -> store.probe("node-1"))
-                .hasMessageContaining("is missing or another after it was written");
+                .hasMessageContaining("as it was just written");
     }
 
     private List<String> listFive(Fault fault) throws Exception {
@@ -183,8 +182,7 @@ class NonCompliantStoreTest {
     void aListingThatIsCutAndCannotBeContinuedFails() {
         assertThatThrownBy(() -> listFive(Fault.LIST_REPEATED))
                 .isInstanceOf(StoreException.class)
-                .hasMessage("s3://backups/p: ListObjectsV2: a listing is cut, and its next page brings nothing new"
-                        + " (expected: all names)");
+                .hasMessageContaining("has cut a listing (ListObjectsV2), and its next page brings nothing new.");
     }
 
     @Test
@@ -192,8 +190,6 @@ class NonCompliantStoreTest {
         proxy.plan((step, nth) -> step == RequestType.LIST_UPLOADS ? Fault.UPLOADS_CUT : Fault.NONE);
         assertThatThrownBy(() -> store.removeUnfinished("", true))
                 .isInstanceOf(StoreException.class)
-                .hasMessage(
-                        "s3://backups/p: ListMultipartUploads: the list of uploads is cut, and its next page is unknown"
-                                + " (expected: all uploads)");
+                .hasMessageContaining("has cut the list of open uploads (ListMultipartUploads), and does not name its next page.");
     }
 }

@@ -103,9 +103,10 @@ class PartBufferTest {
         Files.writeString(directory.resolve("parts"), "a file");
         assertThatThrownBy(() -> buffers.allocate(Long.MAX_VALUE / 2))
                 .isInstanceOf(StoreException.class)
-                .hasMessage(directory.resolve("parts")
-                        + ": this node cannot write parts of uploads (expected: free space in its state directory)")
+                .hasMessageStartingWith(directory.resolve("parts") + ": This node cannot keep parts of uploads")
                 .extracting(e -> ((StoreException) e).reason())
-                .isEqualTo("this node cannot write parts of uploads (expected: free space in its state directory)");
+                .asString()
+ .startsWith("This node cannot keep parts of uploads in its state directory: ")
+ .doesNotContain(directory.toString());
     }
 }

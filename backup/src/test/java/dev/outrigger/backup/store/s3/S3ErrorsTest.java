@@ -6,6 +6,8 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;
 import java.net.UnknownHostException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -31,23 +33,56 @@ class S3ErrorsTest {
                         .statusCode(400)
                         .awsErrorDetails(details)
                         .build()))
-                .endsWith("(expected: the region of the bucket in s3-region, eu-west-3)");
+                .endsWith("the region is wrong. Set s3-region to eu-west-3.");
+    }
+
+    /** The messages are those of B2, Garage, Amazon and MinIO. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            403 | AccessDenied | Cannot upload files, storage cap exceeded.       | the quota is used up
+            403 | AccessDenied | Forbidden: Bucket size quota is reached          | the quota is used up
+            403 | AccessDenied | Forbidden: Object quota is reached               | the quota is used up
+            403 | AccessDenied | transaction (Class B) cap exceeded.              | its cap on downloads or requests
+            403 | AccessDenied | Forbidden: No such key: GK1                      | does not know the access key
+            403 | AccessDenied | because object protected by object lock.         | a lock of the bucket
+            403 | AccessDenied | with an explicit deny in a resource-based policy | a policy explicitly denies
+            400 | InvalidRequest | Object is WORM protected                       | a lock of the bucket
+            409 | ObjectLockedByBucketPolicy | other words                        | a lock of the bucket
+            403 | QuotaExceeded | other words                                     | a quota is used up
+            """)
+    void aRefusalWithAnotherCauseIsNotTakenForAMissingPermission(int status, String code, String text, String cause) {
+        assertThat(message(refusal(status, code, text))).contains(cause).doesNotContain("permission", text);
+    }
+
+    @Test
+    void aBareDenialNamesEveryCauseAndANameInItIsNoHint() {
+        assertThat(message(refusal(403, "AccessDenied", "User quota-team is not authorized")))
+                .contains("permission s3:PutObject", "the bucket's policy", "whether a quota is used up");
+    }
+
+    private static SdkException refusal(int status, String code, String text) {
+        AwsErrorDetails details = AwsErrorDetails.builder()
+                .errorCode(code)
+                .errorMessage(text)
+                .sdkHttpResponse(SdkHttpResponse.builder().statusCode(status).build())
+                .build();
+        return S3Exception.builder().statusCode(status).awsErrorDetails(details).build();
     }
 
     @Test
     void aLoginThatEndsDuringAJobIsNotTakenForAWebIdentity() {
         SdkException refusal = S3Exception.builder().statusCode(401).build();
 
-        assertThat(message(new NoCredentialsException("a login", false, refusal)))
-                .isEqualTo("s3://backups/p: no credentials (expected: a login)");
+        assertThat(message(new NoCredentialsException("Log in.", false, refusal)))
+                .isEqualTo("There are no credentials for s3://backups/p. Log in.");
     }
 
     @Test
     void anUnknownHostAndMissingCredentialsAreToldApart() {
         SdkClientException unsent = SdkClientException.create("not sent", new UnknownHostException("store"));
         assertThat(message(SdkClientException.create("see the cause", unsent)))
-                .startsWith("s3://backups/p: PutObject: unknown host (expected: ");
+                .startsWith("Cannot connect to the S3 endpoint for s3://backups/p: the host name is unknown.");
         assertThat(message(new NoCredentialsException("some", false, unsent)))
-                .startsWith("s3://backups/p: no credentials (expected: ");
+                .startsWith("There are no credentials for s3://backups/p.");
     }
 }

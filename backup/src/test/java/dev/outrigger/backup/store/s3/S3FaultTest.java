@@ -344,7 +344,7 @@ class S3FaultTest {
         proxy.plan((step, nth) -> Fault.STALLED);
         assertThatThrownBy(() -> store.list("", "", 1))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith(location + ": ListObjectsV2: no answer in time (expected: ");
+                .hasMessageStartingWith("ListObjectsV2 for " + location + " has failed at " + proxy.endpoint() + ": there was no answer in time.");
     }
 
     @Test
@@ -352,7 +352,7 @@ class S3FaultTest {
         proxy.plan((step, nth) -> Fault.NOT_IMPLEMENTED);
         assertThatThrownBy(() -> store.putIfAbsent(NAME, SMALL))
                 .isInstanceOf(ConditionalPutUnsupportedException.class)
-                .hasMessage("PutObject: 501 NotImplemented (expected: a store that honours If-None-Match)");
+                .hasMessageContaining("with 501 NotImplemented: it has no conditional writes. Use a store that honours If-None-Match");
         assertThat(store.probe("node-1")).isEqualTo(new StoreCapabilities(false, true));
         try (S3Connection accepted = S3ProxyClients.connect(S3ProxyClients.settings(proxy.endpoint())
                 .allowUnconditionalStore()

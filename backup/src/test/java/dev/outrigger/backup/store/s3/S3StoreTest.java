@@ -138,10 +138,8 @@ class S3StoreTest extends ObjectStoreContract {
             ObjectStore store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, prefix));
             assertThatThrownBy(() -> store.putIfAbsent(NAME, HELLO))
                     .isInstanceOf(IOException.class)
-                    .hasMessage(
-                            "s3://backups/" + prefix
-                                    + ": PutObject: 403 SignatureDoesNotMatch (expected: the secret key that belongs to the access key)");
-            assertThatThrownBy(() -> store.stat(NAME)).hasMessageContaining(": GetObject: 403 SignatureDoesNotMatch");
+                    .hasMessageContaining("PutObject for s3://backups/" + prefix + " with 403 SignatureDoesNotMatch: the secret key is wrong");
+            assertThatThrownBy(() -> store.stat(NAME)).hasMessageContaining("GetObject for s3://backups/" + prefix + " with 403 SignatureDoesNotMatch");
             current.set(S3ProxyClients.CREDENTIALS);
             store.putIfAbsent(NAME, HELLO);
         }
@@ -159,14 +157,15 @@ class S3StoreTest extends ObjectStoreContract {
             ObjectStore store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, prefix));
             assertThatThrownBy(() -> store.stat(NAME))
                     .isInstanceOf(StoreException.class)
-                    .hasMessageEndingWith(": no credentials (expected: some from the host's S3Settings.credentials)");
+                    .hasMessageStartingWith("There are no credentials for ")
+ .hasMessageContaining("Check the supplier in S3Settings.credentials");
         }
     }
 
     @Test
     void aMissingBucketIsReportedAsMissing() {
         ObjectStore store = new S3Store(CONNECTION.get(), new S3Location("nobodys", "p"));
-        String message = ": 404 NoSuchBucket (expected: a bucket that is there)";
+        String message = " 404 NoSuchBucket: the bucket does not exist. Create it, or correct the location or s3-endpoint.";
         assertThatThrownBy(() -> store.putIfAbsent(NAME, HELLO)).hasMessageEndingWith(message);
         assertThatThrownBy(() -> store.list("", "", 1)).hasMessageEndingWith(message);
         assertThatThrownBy(() -> store.probe("node-1")).isInstanceOf(IOException.class);
@@ -183,8 +182,8 @@ class S3StoreTest extends ObjectStoreContract {
             assertThatThrownBy(() -> store.stat(NAME))
                     .isInstanceOf(IOException.class)
                     .hasMessage(
-                            "s3://backups/" + prefix
-                                    + ": HeadObject: no connection (expected: a store or proxy that listens at its address); the host is 127.0.0.1:1");
+                            "Cannot connect to http://127.0.0.1:1 for s3://backups/" + prefix
+ + ": the connection is refused. Check s3-endpoint, and that the store is running.");
         }
     }
 

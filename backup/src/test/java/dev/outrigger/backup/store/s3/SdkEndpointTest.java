@@ -192,21 +192,22 @@ class SdkEndpointTest {
             s3.answer(".*", new Answer(301, Map.of("x-amz-bucket-region", "other"), new byte[0]));
 
             assertThatThrownBy(() -> list(settings, "AWS_ENDPOINT_URL=" + s3.endpoint()))
-                    .hasMessageEndingWith("s3-region, other); the host is 127.0.0.1:" + s3.port());
+                    .hasMessageStartingWith("The store at " + s3.endpoint())
+ .hasMessageEndingWith("Set s3-region to other.");
             assertThat(s3.calls).hasSize(1);
         }
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            AWS_PROFILE=general              | ; the host is 127.0.0.1:1
-            HTTP_PROXY=me:secret@localhost:1 | ; the host is 127.0.0.1:1, through the proxy localhost:1
-            AWS_PROFILE=typo                 | ; the AWS profile 'typo' does not exist
-            AWS_PROFILE=lost                 | ; the AWS profile 'lost' names a section of services that does not exist
+            AWS_PROFILE=general              | Cannot connect to http://127.0.0.1:1 for
+            HTTP_PROXY=me:secret@localhost:1 | Cannot connect to the proxy http://localhost:1 on the way to http://127.0.0.1:1 for
+            AWS_PROFILE=typo                 | the AWS profile 'typo' does not exist
+            AWS_PROFILE=lost                 | the AWS profile 'lost' names a section of services that does not exist
             """)
-    void aFailureSaysWhereTheRequestWent(String assignment, String end) {
+    void aFailureSaysWhereTheRequestWent(String assignment, String words) {
         assertThatThrownBy(() -> list(settings, "AWS_ENDPOINT_URL=http://127.0.0.1:1 " + assignment))
-                .hasMessageEndingWith(end);
+                .hasMessageContaining(words);
     }
 
     @ParameterizedTest

@@ -61,7 +61,7 @@ class RestoreFromBucketTest extends ChoiceTestBase {
 
     @Test
     void aMissingBucketOrAnOutageIsNoEmptyLocation() {
-        tool(FROM_BUCKET.replace("//backups", "//absent")).failed(ExitCode.STORE, "a bucket that is there");
+        tool(FROM_BUCKET.replace("//backups", "//absent")).failed(ExitCode.STORE, "the bucket does not exist");
         bucket.close();
         tool(FROM_BUCKET).failed(ExitCode.STORE, "connect");
     }

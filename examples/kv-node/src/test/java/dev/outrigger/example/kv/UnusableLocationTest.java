@@ -40,7 +40,7 @@ final class UnusableLocationTest {
     @Test
     void aMissingRoot() {
         Path root = directory.resolve("backups");
-        assertNamed("does not exist, or its disk is not mounted", "OUTRIGGER_BACKUP_ROOTS=" + root);
+        assertNamed("for backups does not exist", "OUTRIGGER_BACKUP_ROOTS=" + root);
         assertThat(root).doesNotExist();
     }
 
@@ -53,7 +53,7 @@ final class UnusableLocationTest {
                         == 0,
                 "this process may not mount");
         try {
-            assertNamed("not a read-only one", "OUTRIGGER_BACKUP_ROOTS=" + root);
+            assertNamed("the file system is read-only", "OUTRIGGER_BACKUP_ROOTS=" + root);
         } finally {
             Running.toEnd(List.of("umount", root), "");
         }
@@ -73,7 +73,7 @@ final class UnusableLocationTest {
         try (NodeProcess node = NodeProcess.startWith(directory, environment)) {
             AdminClient admin = new AdminClient(node.opsPort());
             await().untilAsserted(() -> assertThat(admin.get("/api/v1/status").body())
-                    .contains("Not well: backup-locations", "no backup can be written at ", reason));
+                    .contains("Not well: backup-locations", "No backup can be written at ", reason));
             StressRun.print("'" + reason + "' is in the status "
                     + Duration.ofNanos(System.nanoTime() - begin).toMillis() + " ms after the start of the process");
             await().until(() -> admin.get("/ready").statusCode() == 200);

@@ -143,7 +143,7 @@ class EnginesTest {
             hsqldb(data, "INSERT INTO notes VALUES 1");
             assertThat(node.tryBackUp(0)).contains("\"status\":\"completed\"", "'app.log' open for writing");
             await().untilAsserted(() ->
-                    assertThat(node.get("/api/v1/status")).contains("a restore would fail", "shut the engine down"));
+                    assertThat(node.get("/api/v1/status")).contains("A restore would fail", "shut the engine down"));
 
             assertThat(node.tryRestore(0, "data", "data"))
                     .contains("\"state\":\"failed\"", "'app.log' open for writing");
