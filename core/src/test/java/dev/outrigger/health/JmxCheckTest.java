@@ -37,7 +37,7 @@ class JmxCheckTest {
 
     @Test
     void itPassesOnlyWhileOneOfItsPatternsMatches() throws JMException {
-        HealthResult missing = HealthResult.unhealthy("no MBean matches db:type=State,* or other:*");
+        HealthResult missing = HealthResult.unhealthy("No MBean matches db:type=State,* or other:*.");
         assertThat(check.check()).isEqualTo(missing);
 
         register("other:id=1", () -> 1);
@@ -53,7 +53,7 @@ class JmxCheckTest {
         register("db:type=State", () -> "JOINING");
 
         assertThat(check.is("Value", "NORMAL", "LEAVING").check())
-                .isEqualTo(HealthResult.unhealthy("Value of db:type=State is 'JOINING' (expected: NORMAL or LEAVING)"));
+                .isEqualTo(HealthResult.unhealthy("Value of db:type=State is 'JOINING', but must be NORMAL or LEAVING."));
     }
 
     @Test
@@ -71,7 +71,7 @@ class JmxCheckTest {
 
         assertThat(result.message())
                 .hasValue(
-                        "the MBean server refuses to read Value of db:type=State: java.lang.SecurityException: no user");
+                        "The MBean server refuses to read Value of db:type=State.");
         assertThat(result.action().orElseThrow()).startsWith("Let callers without a user read");
     }
 
@@ -149,7 +149,7 @@ class JmxCheckTest {
         JmxCheck zero = check.is("Value", 0);
         server.registerMBean(new StandardMBean(() -> {}, Runnable.class), new ObjectName("db:type=State,id=0"));
         assertThat(zero.check().message())
-                .hasValue("no MBean that matches db:type=State,* or other:* has the attribute Value");
+                .hasValue("No MBean that matches db:type=State,* or other:* has the attribute Value.");
 
         register("db:type=State,id=1", () -> 0);
         assertThat(passes(zero)).isTrue();
@@ -157,7 +157,7 @@ class JmxCheckTest {
         register("db:type=State,id=2", () -> 5);
         register("db:type=State,id=3", () -> 6);
         assertThat(zero.check().message())
-                .hasValue("Value of db:type=State,id=2 is 5 (expected: 0); 2 MBeans fail in all");
+                .hasValue("Value of db:type=State,id=2 is 5, but must be 0. 2 MBeans fail in all.");
     }
 
     @Test
@@ -167,8 +167,8 @@ class JmxCheckTest {
                         .check()
                         .message())
                 .hasValue(
-                        "no MBean that matches java.lang:type=ClassLoading has the attribute verbose; the first MBean has"
-                                + " Verbose, LoadedClassCount, ObjectName, TotalLoadedClassCount, UnloadedClassCount");
+                        "No MBean that matches java.lang:type=ClassLoading has the attribute verbose. The first MBean has"
+                                + " Verbose, LoadedClassCount, ObjectName, TotalLoadedClassCount, UnloadedClassCount.");
     }
 
     @Test
@@ -179,7 +179,7 @@ class JmxCheckTest {
 
         assertThat(check.is("Value", 0).check())
                 .isEqualTo(HealthResult.unhealthy(
-                        "Value of db:type=State cannot be read: java.lang.IllegalStateException: closed"));
+                        "Value of db:type=State cannot be read: java.lang.IllegalStateException: closed."));
     }
 
     @Test

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.helpers.NOPLogger;
 
 class LogEntryTest {
 
@@ -36,5 +37,18 @@ class LogEntryTest {
     void aLevelThatIsOffLogsNothing() {
         LogEntry.at(log, org.slf4j.event.Level.DEBUG).with("a", 1).log("hidden");
         assertThat(events.events()).isEmpty();
+    }
+
+    @Tag("newest")
+    @Test
+    void onlyALogThatWritesThePairsIntoTheLineGetsTheBriefMessage() {
+        LogEntry entry = LogEntry.warn(log).with("reason", "full").besidePairs("Changed.");
+        entry.log("disk is unhealthy: full");
+
+        assertThat(events.lines()).containsExactly("WARN disk is unhealthy: full reason=full");
+        // Like slf4j-simple, this logger knows nothing of pairs.
+        assertThat(KeyValueLogger.writesPairsIntoLine(NOPLogger.NOP_LOGGER, org.slf4j.event.Level.WARN))
+                .isTrue();
+        assertThat(entry.briefOr("disk is unhealthy: full")).isEqualTo("Changed.");
     }
 }

@@ -132,7 +132,7 @@ class RuleExplanationTest {
         beans.add("m:type=Z", "Last", 1);
         String text = beans.serve(rules(rule("<>Last", "last"))).explain("m:*");
         assertThat(text.length()).isLessThan(1_010_000);
-        assertThat(text.lines().mapToInt(String::length).max()).hasValue(1_001);
+        assertThat(text.lines().mapToInt(String::length).max()).hasValue(1_000);
         assertThat(text.substring(text.length() - 200))
                 .contains("The text is too long")
                 .endsWith("Rules that match nothing here: 0 of 1\n");

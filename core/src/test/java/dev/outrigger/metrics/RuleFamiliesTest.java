@@ -133,9 +133,8 @@ class RuleFamiliesTest {
         assertThat(log.lines())
                 .singleElement()
                 .asString()
-                .startsWith("WARN jmx f.yml:1 (A counter is negative): samples left out of the scrape");
-        assertThat(cause(0))
-                .isEqualTo("The sample of m<type=M><>A is lost. A counter is negative. Give the rule the type GAUGE.");
+                .isEqualTo("WARN jmx f.yml:1: Some samples are left out of the scrape. The sample of m<type=M><>A is lost."
+                        + " A counter is negative. Give the rule the type GAUGE. source=jmx subject=f.yml:1");
     }
 
     @Test

@@ -110,7 +110,7 @@ final class ClusterTest {
             HttpResponse<String> untyped = SidecarClient.get(sidecar, "/cluster/shards", "X-Request-Id", "r1");
             assertThat(untyped.statusCode()).isEqualTo(400);
             assertThat(untyped.body())
-                    .isEqualTo("{\"error\":\"Missing query parameter: type\",\"status\":400,\"request_id\":\"r1\"}");
+                    .isEqualTo("{\"error\":\"The query parameter type is missing. Add ?type= with a type of shards.\",\"status\":400,\"request_id\":\"r1\"}");
         }
     }
 
@@ -126,7 +126,9 @@ final class ClusterTest {
             HttpResponse<String> leave = SidecarClient.send(sidecar, "POST", "/cluster/leave", "X-Request-Id", "r1");
             assertThat(leave.statusCode()).isEqualTo(409);
             assertThat(leave.body()).isEqualTo("""
-                    {"error":"This node cannot leave safely now: quorum_loss","status":409,"request_id":"r1"}""");
+                    {"error":"This node cannot leave safely now: quorum_loss. If this node stops, some shards lose their majority and \
+                            cannot accept writes or elect a leader. Do not stop this node. First start the other members that hold \
+                            these shards.","status":409,"request_id":"r1"}""");
             assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(200);
 
             cluster.others();
@@ -167,7 +169,7 @@ final class ClusterTest {
             await().until(() -> status(sidecar).contains("\"lifecycle\":\"leave_failed\""));
             assertThat(status(sidecar)).contains("{\"reason\":\"leave_failed\",");
             assertThat(SidecarClient.get(sidecar, "/?verbose").body())
-                    .contains("Fix the error shown in the log, and send POST /cluster/leave again.");
+                    .contains("Check that the other members are running, and read the host's error in the outrigger.cluster log. Then send POST /cluster/leave again.");
             assertThat(status(sidecar)).doesNotContain(FakeCluster.FAILURE);
             assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
             cluster.fail(false);
@@ -299,7 +301,7 @@ final class ClusterTest {
     void aNodeIsReadyWhileItIsUp() {
         cluster.self(MemberStatus.JOINING);
         try (OpsSidecar sidecar = builder().start()) {
-            await().until(() -> SidecarClient.get(sidecar, "/ready").body().contains("this member is joining"));
+            await().until(() -> SidecarClient.get(sidecar, "/ready").body().contains("The cluster reports this member as joining."));
             assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
             cluster.self(MemberStatus.UP);
             await().until(() -> SidecarClient.statusCode(sidecar, "/ready") == 200);

@@ -105,7 +105,7 @@ final class VerdictListenerTest {
             logger.setLevel(null);
         }
         assertThat(seen).hasSizeGreaterThan(2);
-        assertThat(log.list).singleElement().asString().contains("A listener of the verdict failed");
+        assertThat(log.list).singleElement().asString().contains("The host's listener of the health verdict failed");
     }
 
     /** The listener may end the process, and with it the thread that would log why. */

@@ -47,8 +47,7 @@ public record PeerFault(String cause, String action) {
             case REFUSED ->
                 new PeerFault(
                         cause.clause(),
-                        "Start the member. If it is already running, check that its sidecar listens on the address that"
-                                + " /health/cluster shows.");
+                        "Start the member. If it is already running, check its address and port in /health/cluster.");
             case UNKNOWN_HOST -> new PeerFault(cause.clause(), "Check " + ADDRESS + ", and DNS.");
             case UNTRUSTED ->
                 new PeerFault(

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  *
  * <pre>
  *   DEGRADED  n3 does not answer; 4 shards have lost a replica
- *   do        n3: Start the member. If it is already running, check that its sidecar listens on the address that …
+ *   do        n3: Start the member. If it is already running, check its address and port in /health/cluster.
  *
  *   node      n1, version 1.2, up for 3h12m, ready
  *   members   n1 is healthy and ready, leads 2 shards, not safe to restart (this node)

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("newest") // With slf4j 1.7, the pairs take the place of these messages.
 class ClusterHealthLogTest {
 
     @RegisterExtension
@@ -46,6 +48,6 @@ class ClusterHealthLogTest {
         checkWithout();
         assertThat(events.messages())
                 .containsExactly(
-                        "WARN node-1: in the cluster: n3 is unreachable", "INFO node-1: the other members are healthy");
+                        "WARN node-1: in the cluster: n3 is unreachable. GET /?verbose says what to do.", "INFO node-1: the other members are healthy");
     }
 }

@@ -44,7 +44,9 @@ class ClusterStateCheckTest {
     void aMemberWithAnyOtherStatusIsNotReady(MemberStatus status) throws Exception {
         provider.members = List.of(Member.of("a:1", 1, status));
         assertThat(stateCheck.check().status()).isEqualTo(HealthStatus.UNHEALTHY);
-        assertThat(stateCheck.check().message()).hasValue("this member is " + status.label());
+        assertThat(stateCheck.check().message()).hasValue("The cluster reports this member as " + status.label() + ".");
+        assertThat(stateCheck.check().action().orElseThrow())
+                .contains(status == MemberStatus.UNREACHABLE ? "data ports" : "Wait while");
     }
 
     @Test
@@ -106,7 +108,7 @@ class ClusterStateCheckTest {
         assertThat(connectivity.reports())
                 .extracting(
                         ConnectivityReport::status, client -> client.message().orElse(""))
-                .containsExactly(tuple(ConnectivityStatus.OFFLINE, "Connection refused"));
+                .containsExactly(tuple(ConnectivityStatus.OFFLINE, "The member does not answer, because the connection is refused. Start the member. If it is already running, check its address and port in /health/cluster."));
         check(SELF);
         assertThat(connectivity.reports()).isEmpty();
     }

@@ -123,7 +123,7 @@ class CheckExecutionTest {
     @Test
     @SuppressWarnings("NullAway")
     void aNullResultIsAFailureWithCodeError() {
-        assertError(() -> null, "it returned null");
+        assertError(() -> null, "The check returned null instead of a result.");
     }
 
     @Test
@@ -208,14 +208,14 @@ class CheckExecutionTest {
         disk.setResult(HealthResult.unhealthy("gone"));
 
         monitor.runDueChecks();
-        assertThat(Explanation.of(monitor.check("disk")).message()).isEqualTo("gone, but not 3 times in a row yet");
+        assertThat(Explanation.of(monitor.check("disk")).message()).isEqualTo("The check fails now, but counts only after 3 failures in a row. gone.");
         monitor.advanceAndRun(Duration.ofSeconds(2));
         assertThat(Explanation.of(monitor.check("disk")).message()).isEqualTo("gone");
 
         disk.setResult(HealthResult.healthy());
         monitor.advanceAndRun(Duration.ofSeconds(1));
         assertThat(Explanation.of(monitor.check("disk")).message())
-                .isEqualTo("it passes, but not 2 times in a row yet");
+                .isEqualTo("The check passes now, but counts only after 2 passes in a row.");
     }
 
     @Test

@@ -69,7 +69,7 @@ class HealthConfigTest {
 
         assertRefused(
                 () -> HealthMonitor.builder().gate(gate).build(),
-                "gate: 'recovery' belongs to another monitor (expected: a gate without a monitor)");
+                "The gate 'recovery' already belongs to another sidecar. Create one gate for each sidecar.");
     }
 
     @Test

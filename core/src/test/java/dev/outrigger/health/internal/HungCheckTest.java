@@ -26,7 +26,7 @@ class HungCheckTest {
         assertThat(monitor.check("slow").status()).isEqualTo(CheckStatus.HUNG);
         CheckOutcome last = monitor.check("slow").last().orElseThrow();
         assertThat(last.code()).contains(FailureCode.TIMEOUT);
-        assertThat(last.result().message()).contains("no free thread in the executor of checks within 1s");
+        assertThat(last.result().message()).contains("The check got no free thread within 1s.");
         assertThat(last.duration()).isEqualTo(Duration.ofSeconds(1));
         assertThat(monitor.report().status()).isEqualTo(HealthStatus.UNHEALTHY);
     }
@@ -46,7 +46,7 @@ class HungCheckTest {
         called.await();
         monitor.advance(Duration.ofSeconds(1));
         assertThat(monitor.check("slow").last().orElseThrow().result().message())
-                .contains("no result within 1s");
+                .contains("The check gave no result within 1s.");
         release.countDown();
         thread.join();
     }

@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("newest") // With slf4j 1.7, the pairs take the place of these messages.
 class TransitionLogTest {
 
     @RegisterExtension
@@ -39,6 +41,21 @@ class TransitionLogTest {
     private List<String> lines(ManualMonitor monitor) {
         monitor.executor.runAll();
         return events.messages();
+    }
+
+    @Test
+    void theLinesAboutTheNodeRepeatOnlyTheFirstSentenceOfACheck() {
+        ManualMonitor monitor = start(CheckOptions.readiness());
+        check.setResult(HealthResult.unhealthy("The disk is full. Free space."));
+        gate.close("A table is restored.");
+        monitor.advanceAndRun(Duration.ofSeconds(5));
+
+        assertThat(lines(monitor))
+                .contains(
+                        "WARN node-1: check:disk is unhealthy: The disk is full. Free space.",
+                        "WARN node-1: the node is degraded and not ready: check:disk: The disk is full.");
+        assertThat(Explanation.notReady(monitor.report(), false))
+                .isEqualTo("gate:restoring: A table is restored. check:disk: The disk is full. Free space.");
     }
 
     @Test
@@ -108,7 +125,7 @@ class TransitionLogTest {
         monitor.advance(Duration.ofSeconds(6));
 
         assertThat(events.messages())
-                .anyMatch(line -> line.startsWith("ERROR node-1: check:disk is unhealthy: no thread for it: "));
+                .anyMatch(line -> line.startsWith("ERROR node-1: check:disk is unhealthy: No thread could be started for the call ( "));
     }
 
     @Test

@@ -253,7 +253,7 @@ class MetricsCollectorTest {
         String text = MetricsRenderer.render(collector.collect(), ExpositionFormat.TEXT_0_0_4);
 
         assertThat(text).contains(errors("source", 2)).contains(errors("source-2", 0));
-        assertThat(log.lines()).singleElement().asString().startsWith("WARN source: metrics source failed");
+        assertThat(log.lines()).singleElement().asString().startsWith("WARN source: This metrics source failed");
     }
 
     @Test
@@ -268,9 +268,9 @@ class MetricsCollectorTest {
 
         assertThat(log.lines())
                 .containsExactly(
-                        "WARN s disk: metric family left out of the scrape source=s subject=disk",
+                        "WARN s disk: These metrics are left out of the scrape. source=s subject=disk",
                         "INFO s disk: metrics source recovered source=s subject=disk",
-                        "WARN s disk: metric family left out of the scrape source=s subject=disk");
+                        "WARN s disk: These metrics are left out of the scrape. source=s subject=disk");
     }
 
     @Test

@@ -15,6 +15,11 @@ import org.junit.jupiter.api.Test;
 
 class ProviderExecutorTest {
 
+    private static final String NO_ANSWER = "503 The host's cluster provider does not answer, or the node is too busy to"
+            + " ask it. Try again. If this lasts, take a thread dump with jstack and restart the node.";
+    private static final String FAILED = "503 The host's cluster provider has failed. Try again. If it keeps failing, the"
+            + " outrigger.cluster log has its error.";
+
     private final ManualClock clock = new ManualClock();
     private final ManualScheduler loop = new ManualScheduler(clock);
     private final ManualLaneExecutor lane = new ManualLaneExecutor();
@@ -39,7 +44,7 @@ class ProviderExecutorTest {
         advance(Duration.ofMillis(2_999));
         assertThat(resultOf(late)).isEqualTo("not yet");
         advance(Duration.ofMillis(1));
-        assertThat(resultOf(late)).isEqualTo("503 The cluster provider does not answer");
+        assertThat(resultOf(late)).isEqualTo(NO_ANSWER);
     }
 
     @Test
@@ -48,9 +53,9 @@ class ProviderExecutorTest {
         CompletionStage<String> waiting = providerExecutor.submit(() -> "waiting");
         advance(Duration.ofSeconds(3));
         assertThat(lane.spareThreads).isEqualTo(1);
-        assertThat(resultOf(waiting)).isEqualTo("503 The cluster provider does not answer");
+        assertThat(resultOf(waiting)).isEqualTo(NO_ANSWER);
         assertThat(resultOf(providerExecutor.submit(() -> "refused")))
-                .isEqualTo("503 The cluster provider does not answer");
+                .isEqualTo(NO_ANSWER);
         advance(Duration.ofSeconds(10));
         assertThat(lane.spareThreads).isEqualTo(1);
         assertThat(lane.tasks.queuedCount()).as("the one that is late").isEqualTo(1);
@@ -74,8 +79,8 @@ class ProviderExecutorTest {
         });
         CompletionStage<String> third = providerExecutor.submit(() -> "third");
         lane.tasks.runAll();
-        assertThat(resultOf(second)).isEqualTo("503 The cluster provider does not answer");
-        assertThat(resultOf(third)).isEqualTo("503 The cluster provider does not answer");
+        assertThat(resultOf(second)).isEqualTo(NO_ANSWER);
+        assertThat(resultOf(third)).isEqualTo(NO_ANSWER);
         assertThat(lane.spareThreads).isZero();
         assertThat(lane.tasks.queuedCount()).isZero();
     }
@@ -86,7 +91,7 @@ class ProviderExecutorTest {
             advance(Duration.ofSeconds(3));
             return resultOf(providerExecutor.submit(() -> "never"));
         });
-        assertThat(answer).isEqualTo("503 The cluster provider does not answer");
+        assertThat(answer).isEqualTo(NO_ANSWER);
         assertThat(lane.tasks.queuedCount()).isZero();
         providerExecutor.submit(() -> "again");
         assertThat(lane.tasks.queuedCount()).isEqualTo(1);
@@ -104,8 +109,8 @@ class ProviderExecutorTest {
             throw Problem.notFound("No such type of shards").asException();
         });
         lane.tasks.runAll();
-        assertThat(resultOf(failed)).isEqualTo("503 The cluster provider could not be asked");
-        assertThat(resultOf(worse)).isEqualTo("503 The cluster provider could not be asked");
+        assertThat(resultOf(failed)).isEqualTo(FAILED);
+        assertThat(resultOf(worse)).isEqualTo(FAILED);
         assertThat(resultOf(meant)).isEqualTo("404 No such type of shards");
     }
 
@@ -113,7 +118,7 @@ class ProviderExecutorTest {
     void aClosedLaneIsAnsweredWith503() {
         lane.tasks.reject(true);
         assertThat(resultOf(providerExecutor.submit(() -> "never")))
-                .isEqualTo("503 The cluster provider does not answer");
+                .isEqualTo(NO_ANSWER);
         lane.tasks.reject(false);
         CompletionStage<String> next = providerExecutor.submit(() -> "next");
         lane.tasks.runAll();
@@ -124,7 +129,7 @@ class ProviderExecutorTest {
     void afterAThreadThatCouldNotStartTheNextCallIsMade() {
         lane.tasks.failOnce();
         assertThat(resultOf(providerExecutor.submit(() -> "never")))
-                .isEqualTo("503 The cluster provider does not answer");
+                .isEqualTo(NO_ANSWER);
         CompletionStage<String> next = providerExecutor.submit(() -> "next");
         lane.tasks.runAll();
         assertThat(resultOf(next)).isEqualTo("next");

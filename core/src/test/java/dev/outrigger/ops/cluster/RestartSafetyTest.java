@@ -204,14 +204,14 @@ class RestartSafetyTest {
 
     @Test
     void contradictoryReplicasAreRefused() {
-        assertRefused(visitor -> visitor.shard(-1, 0), "shard id: -1 (expected: > -1)");
-        assertRefused(visitor -> visitor.shard(0, -1), "shard 0, minInSync: -1 (expected: >= 0)");
-        assertRefused(visitor -> visitor.shard(0, 0), "shard 0: no replica (expected: one or more)");
+        assertRefused(visitor -> visitor.shard(-1, 0), "Shard -1 is reported out of order. Ids must ascend, so it must be above -1.");
+        assertRefused(visitor -> visitor.shard(0, -1), "Shard 0 is reported with a negative minInSync, -1.");
+        assertRefused(visitor -> visitor.shard(0, 0), "Shard 0 is reported without any replica.");
         assertRefused(
-                visitor -> visitor.shard(0, "orders-0", 0), "shard 0 (orders-0): no replica (expected: one or more)");
+                visitor -> visitor.shard(0, "orders-0", 0), "Shard 0 (orders-0) is reported without any replica.");
         assertRefused(
                 visitor -> visitor.replica(LOCAL, VOTER, IN_SYNC),
-                "shard -1, a replica (expected: of a shard, with a location, a role and a state)");
+                "A replica is reported before its shard, or with null as its location, role or state (shard -1).");
         assertRefused(
                 visitor -> {
                     visitor.shard(4, 0);
@@ -220,7 +220,7 @@ class RestartSafetyTest {
                     visitor.replica(LOCAL, VOTER, IN_SYNC);
                     assertThat(visitor.shard(5, 0)).isFalse();
                 },
-                "shard id: 4 (expected: > 4)");
+                "Shard 4 is reported out of order. Ids must ascend, so it must be above 4.");
     }
 
     @Test

@@ -173,8 +173,10 @@ class HealthRoutesTest {
 
         assertThat(client.get("/health/checks/disk")).isEqualTo("""
                 503 {"name":"disk","ok":false,"status":"hung","kind":"readiness","scope":"local","critical":true,\
-                "message":"no free thread in the executor of checks within 1s","time":"2026-11-21T12:00:01.050Z",\
-                "duration_ms":1000.0,"age_ms":0,"details":{},"code":"timeout","action":"%s"}""".formatted(BuiltInReason.HUNG.action()));
+                "message":"The check got no free thread within 1s.","time":"2026-11-21T12:00:01.050Z",\
+                "duration_ms":1000.0,"age_ms":0,"details":{},"code":"timeout","action":"%s"}""".formatted(
+                        "Take a thread dump with jstack to see what occupies the threads. Check the process's limits for"
+                                + " threads and memory, and the size of the executor if the host supplies one for checks."));
     }
 
     @Test
@@ -193,7 +195,7 @@ class HealthRoutesTest {
         ProbeClient client = started();
 
         assertThat(client.get("/health/checks/none"))
-                .isEqualTo("404 {\"error\":\"No such check\",\"status\":404,\"request_id\":\"request-1\"}");
+                .isEqualTo("404 {\"error\":\"No such check exists on this route. GET /ready?verbose lists all checks, and /health/checks/NAME serves each of them.\",\"status\":404,\"request_id\":\"request-1\"}");
         assertThat(client.statusCode("/readyz/none")).isEqualTo(404);
         assertThat(client.statusCode("/livez/disk")).as("not a liveness check").isEqualTo(404);
     }
@@ -216,7 +218,7 @@ class HealthRoutesTest {
 
         assertThat(client.get("/ready?only=engine")).startsWith("200 ").doesNotContain("\"disk\"");
         assertThat(client.get("/ready?only=none"))
-                .isEqualTo("404 {\"error\":\"No such check: none\",\"status\":404,\"request_id\":\"request-1\"}");
+                .isEqualTo("404 {\"error\":\"No such check: none. GET /ready?verbose lists all checks.\",\"status\":404,\"request_id\":\"request-1\"}");
         assertThat(client.statusCode("/ready?only=")).isEqualTo(503);
     }
 

@@ -154,7 +154,7 @@ class ShardListTest {
 
         String expected = """
                 200 {"ok":true,"status":"degraded","node_id":"node0","uptime_seconds":0,"total_shards":1024,\
-                "active_shards":3,"checks":{},"shards":null,"warnings":["shards: not listed in time"]}""";
+                "active_shards":3,"checks":{},"shards":null,"warnings":["shards: the host did not list them in time; try again"]}""";
         assertThat(ProbeClient.responseText(waiting)).isEqualTo(expected);
         assertThat(ProbeClient.responseText(page)).as("is for people").isEqualTo("not yet");
         client.advance(Duration.ofMillis(500));
@@ -175,7 +175,7 @@ class ShardListTest {
 
         assertThat(list("/health"))
                 .startsWith("200 ")
-                .endsWith("\"shards\":null,\"warnings\":[\"shards: the list could not be had\"]}")
+                .endsWith("\"shards\":null,\"warnings\":[\"shards: the host failed to list them; the outrigger.health log has the error at the level DEBUG\"]}")
                 .doesNotContain("secret");
     }
 
@@ -190,7 +190,7 @@ class ShardListTest {
 
         assertThat(list("/health"))
                 .startsWith("200 ")
-                .endsWith("\"shards\":null,\"warnings\":[\"shards: too many to list\"]}");
+                .endsWith("\"shards\":null,\"warnings\":[\"shards: too many to list; ask for one page with ?limit=\"]}");
     }
 
     @Test
@@ -199,7 +199,7 @@ class ShardListTest {
         client.monitor.advance(Duration.ofSeconds(3));
 
         assertThat(client.get("/health")).endsWith("""
-                "shards":null,"warnings":["shards: the provider does not answer","shards: not listed in time"]}""");
+                "shards":null,"warnings":["shards: the provider does not answer","shards: the host did not list them in time; try again"]}""");
         assertThat(client.lane.queuedCount()).isZero();
     }
 
@@ -210,7 +210,7 @@ class ShardListTest {
 
         assertThat(client.get("/health"))
                 .startsWith("200 ")
-                .endsWith("\"shards\":null,\"warnings\":[\"shards: too busy to list them\"]}");
+                .endsWith("\"shards\":null,\"warnings\":[\"shards: too busy to list them; try again\"]}");
     }
 
     @Test
@@ -220,7 +220,7 @@ class ShardListTest {
 
         assertThat(client.get("/livez"))
                 .startsWith("200 ")
-                .endsWith("\"shards\":null,\"warnings\":[\"shards: too busy to list them\"]}");
+                .endsWith("\"shards\":null,\"warnings\":[\"shards: too busy to list them; try again\"]}");
         assertThat(list("/livez")).contains(THIRD);
     }
 

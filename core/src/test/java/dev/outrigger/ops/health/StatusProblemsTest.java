@@ -10,6 +10,7 @@ import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
+import dev.outrigger.cluster.internal.PeerFault;
 import dev.outrigger.cluster.internal.ShardIds;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
@@ -80,6 +81,25 @@ class StatusProblemsTest {
                 true,
                 Optional.of(new MemberSummary(
                         OverallStatus.DEGRADED, "Not well: disk", false, Optional.empty(), Optional.of(details)))));
+    }
+
+    @Test
+    void aMemberThatDoesNotAnswerHasTheActionOfItsCause() {
+        Optional<PeerFault> fault = Optional.of(new PeerFault("its certificate has expired", "Renew it."));
+        notWell.add(new MemberHealth("n2", MemberStatus.UP, false, OverallStatus.UNKNOWN, "", Optional.empty(), fault));
+
+        assertThat(problems()).containsExactly("n2 no_answer: Renew it.");
+        assertThat(notWell.get(0).explain()).isEqualTo("n2 does not answer, because its certificate has expired");
+    }
+
+    @Test
+    void theLongestMessageOfACheckStaysWhole() {
+        disk = HealthResult.unhealthy("It is full. ".repeat(200));
+        String message = disk.message().orElseThrow();
+
+        assertThat(new MemberProblem("check:disk", message, message, ""))
+                .extracting(MemberProblem::message, MemberProblem::action)
+                .containsExactly(message, message);
     }
 
     @Test

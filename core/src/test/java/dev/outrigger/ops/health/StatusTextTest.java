@@ -114,7 +114,7 @@ class StatusTextTest {
                         do        n1: Free space
 
                         """)
-                .contains("\njobs      not known; the log says why\n");
+                .contains("\njobs      not known, because the code for this line has failed; the outrigger.health log has its error\n");
     }
 
     @Test
@@ -140,7 +140,7 @@ class StatusTextTest {
         assertThat(ProbeClient.responseText(failed.handle(FakeRequest.get("/?verbose"))))
                 .startsWith("""
                         200 NOT READY the node could not leave its cluster
-                        do        n1: Fix the error shown in the log, and send POST /cluster/leave again.""");
+                        do        n1: Check that the other members are running, and read the host's error in the outrigger.cluster log. Then send POST /cluster/leave again.""");
     }
 
     /** While the last states still count, the shards were "all healthy" below an error about them. */

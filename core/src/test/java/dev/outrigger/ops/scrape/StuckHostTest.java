@@ -99,7 +99,7 @@ class StuckHostTest {
         assertThat(scrapes.scrape()).contains("\nfine 1\n", errors("stuck", 1));
         assertThat(scrapes.scrape()).contains("\nfine 1\n", errors("stuck", 2));
         assertThat(calls).hasValue(1);
-        assertThat(log.lines()).singleElement().asString().startsWith("WARN stuck: metrics source failed");
+        assertThat(log.lines()).singleElement().asString().startsWith("WARN stuck: This metrics source failed");
     }
 
     @Test

@@ -106,7 +106,7 @@ class AgentJarIT {
     @Test
     void theHostDoesNotNoticeTheAgentWhichAnswersUntilTheProcessEnds() throws IOException {
         try (Running host = start("check-serving-mbeans=host:type=Serving")) {
-            awaitAnswer("/ready", 503, "no MBean matches host:type=Serving");
+            awaitAnswer("/ready", 503, "No MBean matches host:type=Serving");
             step("serve");
             awaitAnswer("/ready", 200, "serving");
 

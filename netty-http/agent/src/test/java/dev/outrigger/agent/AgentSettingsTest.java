@@ -169,7 +169,7 @@ class AgentSettingsTest {
 
         try (OpsSidecar sidecar = sidecar("port=0,config=" + file, Map.of()).start()) {
             await().untilAsserted(() -> assertThat(get(sidecar, "/readyz?verbose"))
-                    .contains("[+]quotes ok", "[+]wildcard ok", "[-]bare failed: no MBean matches", "keys and quotes"));
+                    .contains("[+]quotes ok", "[+]wildcard ok", "[-]bare failed: No MBean matches", "keys and quotes"));
             assertThat(get(sidecar, "/metrics")).contains("quoted_length{broker=\"0.0.0.0\",queue=\"orders\"} 12");
         } finally {
             mbeans.unregisterMBean(queue);
@@ -206,7 +206,7 @@ class AgentSettingsTest {
         AtomicInteger length = new AtomicInteger(12);
 
         try (OpsSidecar sidecar = sidecar("port=0,config=" + file, Map.of()).start()) {
-            await().until(() -> get(sidecar, "/readyz?verbose").contains("no MBean matches"));
+            await().until(() -> get(sidecar, "/readyz?verbose").contains("No MBean matches"));
             assertThat(sidecar.isReady()).isFalse();
 
             mbeans.registerMBean(new StandardMBean(() -> "RUNNING", ServerMBean.class), server);

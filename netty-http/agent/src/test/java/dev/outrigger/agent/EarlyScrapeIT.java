@@ -59,7 +59,7 @@ class EarlyScrapeIT {
     }
 
     private void assertHostIsUntouched(Running host, String earlySeries, String... lateSeries) throws IOException {
-        awaitAnswer("/readyz?verbose", "[+]jvm ok", "no MBean matches guarded:*", "has not created an MBean server");
+        awaitAnswer("/readyz?verbose", "[+]jvm ok", "No MBean matches guarded:*", "has not created an MBean server");
         awaitAnswer("/metrics", earlySeries);
         Files.createFile(directory.resolve("serve"));
 
@@ -73,7 +73,7 @@ class EarlyScrapeIT {
                 .containsExactly("servers: []", "log: OwnLogManager", "guarded: true", "recorder: false");
         assertThat(host.output())
                 .containsOnlyOnce("the product refuses to let the agent read")
-                .containsOnlyOnce("metric family left out of the scrape")
+                .containsOnlyOnce("These metrics are left out of the scrape")
                 .doesNotContain("Replace the disk");
     }
 

@@ -141,7 +141,7 @@ class PlatformServerTest {
         assertThat(families(JmxSource.of(view, "host:*", "java.lang:*"))).contains("java_lang_thread_count");
         assertThat(JmxCheck.of(strictView, "java.lang:type=Memory").check()).isEqualTo(HealthResult.healthy());
         assertThat(JmxCheck.of(strictView, "host:*").check().message())
-                .hasValue("the MBean server refuses to look for host:*: java.lang.SecurityException: no user");
+                .hasValue("The MBean server refuses to look for host:*.");
     }
 
     @Test

@@ -80,7 +80,7 @@ class PresetChecksTest {
         try (OpsSidecar sidecar = start(KAFKA + ",check-partitions-mbeans=missing:*")) {
             await().untilAsserted(() -> assertThat(Answer.of(sidecar.address().getPort(), "/readyz?verbose")
                             .body())
-                    .contains("[-]partitions failed: no MBean matches missing:*", "[+]outrigger-partitions ok"));
+                    .contains("[-]partitions failed: No MBean matches missing:*", "[+]outrigger-partitions ok"));
             assertThat(sidecar.notReadyReasons()).containsExactly("check:partitions");
         }
     }

@@ -85,7 +85,7 @@ class NodePageTest {
         browser.screenshot("changes");
         // The check may have run before the last block was written.
         assertThat(browser.text("#changes"))
-                .containsAnyOf("No space left", "the disk is nearly full")
+                .containsAnyOf("its disk is full", "The disk is nearly full")
                 .doesNotContain("Free space");
     }
 

@@ -134,7 +134,7 @@ class ClusterPageTest {
                 "stopped-member",
                 "n1",
                 "n3",
-                "no answer",
+                "does not answer",
                 "since ",
                 "Start the member",
                 "Safe to restart? No Keep n1, n2 running");
@@ -194,7 +194,7 @@ class ClusterPageTest {
     void aMinoritySaysThatTheOthersAreGone() {
         cluster.kill("n2");
         cluster.kill("n3");
-        assertFirstScreen("two-members-gone", "n1", "Unavailable", "n2, n3 no answer", "Start the member");
+        assertFirstScreen("two-members-gone", "n1", "Unavailable", "n2, n3 does not answer", "Start the member");
         cluster.start("n2");
         cluster.start("n3");
     }
@@ -207,7 +207,7 @@ class ClusterPageTest {
         assertFirstScreen(
                 "full-disk",
                 "n1",
-                "n3 disk: the data directory cannot be written: No space",
+                "n3 disk: The data directory cannot be written, because its disk is full.",
                 "since ",
                 "Free space on the disk");
         Files.delete(ballast);
@@ -229,7 +229,7 @@ class ClusterPageTest {
         assertFirstScreen(
                 "lost-tables",
                 "n1",
-                "n2 disk: the data directory is gone, and all tables with it",
+                "n2 disk: The data directory is gone, and all tables with it",
                 "start it with --join");
 
         cluster.kill("n2");

@@ -122,7 +122,8 @@ final class BadInputTest {
         assertRefused(
                 send("POST", "/cluster/down", WRITER + JSON, "{\"address\":\"010.0.0.1\"}"),
                 404,
-                "No such member, or it is down already");
+                "The cluster has no member 010.0.0.1, or it is already down."
+                        + " GET /cluster/members lists the addresses and their states.");
         assertRefused(
                 send("POST", "/admin/jfr", WRITER + JSON, "{\"seconds\":\"soon\"}"),
                 400,
@@ -146,7 +147,8 @@ final class BadInputTest {
                         WRITER + JSON,
                         "{\"force\":[1],\"address\":\"other\",\"x\":{\"y\":null}}"),
                 404,
-                "No such member, or it is down already");
+                "The cluster has no member other, or it is already down."
+                        + " GET /cluster/members lists the addresses and their states.");
         String other = "/api/v1/secrets/other";
         assertThat(send("PUT", other, WRITER + JSON, "{\"comment\":1,\"value\":\"x\"}"))
                 .startsWith("HTTP/1.1 200 ")

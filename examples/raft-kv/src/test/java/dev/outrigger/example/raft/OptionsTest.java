@@ -120,7 +120,7 @@ class OptionsTest {
             delimiter = '|',
             value = {
                 "--node=n9                     | --node: 'n9' (expected: one of --cluster)",
-                "--join                        | --join: nobody is to (expected: --node too)",
+                "--join                        | --join needs --node, which names the node that joins.",
                 "--join=yes                    | --join: 'yes' (expected: no value)",
                 "--cluster=a=h:1:2             | --cluster: 'a=h:1:2' (expected: NAME=HOST:RAFT-PORT:RESP-PORT:OPS-PORT,"
                         + " several with commas between)",

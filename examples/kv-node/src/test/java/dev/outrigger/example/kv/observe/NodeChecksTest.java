@@ -72,7 +72,7 @@ class NodeChecksTest {
         await().dontCatchUncaughtExceptions().until(() -> workers.status().hasDeadWorkers());
 
         assertThat(new WorkerPoolCheck(workers).check().status()).isEqualTo(HealthStatus.UNHEALTHY);
-        assertThat(new WorkerPoolCheck(workers).check().message()).contains("1 of 2 workers are alive");
+        assertThat(new WorkerPoolCheck(workers).check().message()).contains("Only 1 of 2 workers are alive.");
     }
 
     @Test
@@ -81,7 +81,7 @@ class NodeChecksTest {
 
         assertThat(new DiskCheck(data, "restore").check().status()).isEqualTo(HealthStatus.UNHEALTHY);
         assertThat(new DiskCheck(data, "restore").check().message().orElseThrow())
-                .startsWith("the data directory cannot be written");
+                .startsWith("The data directory cannot be written: the system reports \"Is a directory\"");
     }
 
     @Test
@@ -91,7 +91,7 @@ class NodeChecksTest {
         HealthResult result = new DiskCheck(data, "restore").check();
 
         assertThat(result.status()).isEqualTo(HealthStatus.UNHEALTHY);
-        assertThat(result.message()).hasValue("the data directory is gone, and all tables with it");
+        assertThat(result.message()).hasValue("The data directory is gone, and all tables with it.");
         assertThat(result.action()).hasValue("restore");
     }
 }

@@ -76,7 +76,8 @@ class RecoveryTest {
         try (DataDirectory first = DataDirectory.open(directory)) {
             assertThatThrownBy(() -> DataDirectory.open(directory))
                     .isInstanceOf(StoreException.class)
-                    .hasMessage("data directory " + first.path() + ": in use by another node in this process");
+                    .hasMessage("Cannot use the data directory " + first.path() + ": it is in use by another node in this"
+                            + " process. Stop that node, or give this one another directory with --data.");
             assertThat(errorOfAnotherProcess()).contains("in use by another process");
         }
         DataDirectory.open(directory).close();
@@ -107,7 +108,8 @@ class RecoveryTest {
         Path file = Files.createFile(directory.resolve("file"));
 
         assertThatThrownBy(() -> DataDirectory.open(file))
-                .hasMessage("data directory " + file + ": is not a directory");
+                .hasMessage("Cannot use the data directory " + file
+                        + ": it is not a directory. Move that file away, or correct --data.");
     }
 
     @Test
@@ -134,7 +136,7 @@ class RecoveryTest {
         try (Database database = Database.open(directory.resolve("rocksdb"))) {
             database.rocks().put(bytes("format"), bytes("2"));
         }
-        assertThatThrownBy(() -> OpenStore.in(directory)).hasMessage("the data is of format 2 (expected: 1)");
+        assertThatThrownBy(() -> OpenStore.in(directory)).hasMessage("The data is of format 2, but this node reads only format 1." + StoreException.OTHER_VERSION);
     }
 
     @Test

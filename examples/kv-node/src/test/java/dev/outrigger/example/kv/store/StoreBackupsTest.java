@@ -336,7 +336,7 @@ class StoreBackupsTest {
                                 first.shards().get(n), second.shards().get(n).directory()))
                         .toList());
 
-        assertThatThrownBy(() -> backups.commit(mixed)).hasMessageContaining("as the backup says");
+        assertThatThrownBy(() -> backups.commit(mixed)).hasMessageContaining("but the backup says");
     }
 
     @Test

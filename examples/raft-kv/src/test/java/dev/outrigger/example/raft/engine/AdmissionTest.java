@@ -41,8 +41,8 @@ class AdmissionTest {
         assertThat(node.admits(List.of(blank("n2", "2")))).isFalse();
         assertThat(node.admits(List.of(blank("n2", "2")))).isFalse();
         assertThatThrownBy(() -> node.admits(List.of(blank("n2", "2"), recorded("n3", State.WAITING, "7-8-9"))))
-                .hasMessage("n1 has no data, but n3 belongs to a cluster already. Start it with --node n1 --join:"
-                        + " it copies the data of the other members");
+                .hasMessage("n1 has no data, but n3 belongs to a cluster already. Start it with --node n1 --join."
+                        + " It then copies the data of the other members.");
     }
 
     @ParameterizedTest
@@ -87,8 +87,8 @@ class AdmissionTest {
 
         assertThatThrownBy(() -> node.admits(
                         List.of(recorded("n2", State.WAITING, "7-8-9"), recorded("n3", State.WAITING, "7-8-9"))))
-                .hasMessage("data of n1: of cluster 1-2-3 (expected: of cluster 7-8-9, as on n2). Start n1 with its own"
-                        + " directory, or with an empty one and --join");
+                .hasMessage("The data of n1 belongs to cluster 1-2-3, but n2 belongs to cluster 7-8-9. Start n1 with its own"
+                        + " directory, or with an empty one and --join.");
     }
 
     @ParameterizedTest
@@ -108,7 +108,7 @@ class AdmissionTest {
         assertThat(admission("1 FOUNDER", false, true, stored).admits(List.of(unrecorded("7-8-9"))))
                 .isFalse();
         assertThatThrownBy(() -> withData("1 FOUNDER").admits(List.of(recorded("n2", State.OPEN, "7-8-9"))))
-                .hasMessageContaining("of cluster 1 (expected: of cluster 7-8-9");
+                .hasMessageContaining("to cluster 1, but n2 belongs to cluster 7-8-9");
     }
 
     @Test

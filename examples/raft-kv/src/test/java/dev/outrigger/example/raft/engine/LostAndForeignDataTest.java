@@ -54,19 +54,19 @@ class LostAndForeignDataTest {
             Directories.delete(directory.resolve("data"));
             cluster.startAll(ALL);
             write(cluster);
-            String both = "of cluster " + foreign + " (expected: of cluster " + clusterId(cluster, "n1");
+            String[] both = {"to cluster " + foreign + ", but ", " belongs to cluster " + clusterId(cluster, "n1")};
             cluster.stop("n3");
             Directories.delete(cluster.directoryOf("n3"));
             Files.move(directory.resolve("foreign"), cluster.directoryOf("n3"));
 
-            assertThatThrownBy(() -> cluster.start("n3")).hasMessageContaining(both);
+            assertThatThrownBy(() -> cluster.start("n3")).hasMessageContainingAll(both);
 
             cluster.stop(ALL);
             Future<RaftEngine> first = cluster.startInBackground("n3");
             cluster.startAll("n1", "n2");
 
             await().until(first::isDone);
-            assertThatThrownBy(first::get).hasMessageContaining(both);
+            assertThatThrownBy(first::get).hasMessageContainingAll(both);
             assertWritten(cluster.node("n1"));
         }
     }

@@ -159,7 +159,7 @@ class MembershipTest {
             Directories.delete(cluster.directoryOf("n3"));
 
             assertThatThrownBy(() -> cluster.join(TestCluster.address("n3")))
-                    .hasMessageContaining("where the other members look for it");
+                    .hasMessageContaining("but the other members look for it");
         }
     }
 
@@ -173,7 +173,7 @@ class MembershipTest {
             cluster.stop("n4");
 
             assertThatThrownBy(() -> cluster.join(TestCluster.address("n4")))
-                    .hasMessageContaining("(expected: " + before.raftEndpoint() + ", where the other members look");
+                    .hasMessageContaining("the other members look for it at " + before.raftEndpoint());
         }
     }
 

@@ -79,7 +79,7 @@ class RestartTest {
             name.set("production");
             assertThatThrownBy(() -> cluster.start("n3"))
                     .hasMessageContaining(
-                            "data: of another cluster (expected: of 'production', or --cluster-name as before)");
+                            "a cluster with another name than 'production'. Use the same --cluster-name as before");
             cluster.stop("n3");
             name.set("test");
             awaitEqual(cluster, cluster.node("n1"), cluster.start("n3"));
