@@ -130,7 +130,7 @@ class SimulatorTest {
                 " 15 | is not on the disk",
                 "  5 | was found damaged meanwhile",
                 "  1 | continues with other recipients",
-                "  4 | Give all members the same recipients",
+                "  4 | The members encrypt to different keys",
                 " 13 | cannot be read: bad sector",
                 " 66 | since member n2 has some",
                 "  3 | since the newest backup of this writer",

@@ -104,7 +104,7 @@ public final class PeerHttpClient implements PeerClient {
                 body.write(piece, 0, n);
                 if (body.size() > MAX_RESPONSE_BYTES) {
                     throw new PeerException(
-                            "Its answer is larger than " + MAX_RESPONSE_BYTES + " bytes. " + PeerException.CHECK_ADDRESS);
+                            "Its answer is too large, with more than " + MAX_RESPONSE_BYTES + " bytes. " + PeerException.CHECK_ADDRESS);
                 }
                 if (System.nanoTime() > deadline) {
                     throw new SocketTimeoutException("the response of the peer takes too long");

@@ -34,6 +34,9 @@ final class ShardAssignments {
     /** A longer name would push the cause out of an error that is cut. */
     private static final int MAX_NAME_CHARS = 120;
 
+    /** Leaves room for the sentences that the coordinator puts before it, so that the error of the job needs no further cut. */
+    private static final int MAX_REASON_CHARS = 700;
+
     private static final String SILENT =
             "Its sidecar has not answered in time. Check that the member is running and can be reached.";
 
@@ -369,7 +372,8 @@ final class ShardAssignments {
     /** Returns the failure of a member as its coordinator reports it. */
     static String describe(NodeAddress member, String reason) {
         return Sentences.join(
-                "Member " + Excerpt.of(member.value(), MAX_NAME_CHARS) + " could not do its part", reason);
+                "Member " + Excerpt.of(member.value(), MAX_NAME_CHARS) + " could not do its part",
+                Excerpt.of(reason, MAX_REASON_CHARS));
     }
 
     /** Marks the written shards as done. The shards that the member does not lead become unassigned. */

@@ -93,7 +93,7 @@ class ClusterTableBackupTest {
             BackupOutcome outcome = fixture.coordinator(FaultInjector.none()).run();
             assertThat(outcome.status()).as("after " + after).isEqualTo("partial");
             assertThat(outcome.tables().get(1).error())
-                    .hasValue("Shard 2 of table orders has had no leader for 30 s."
+                    .hasValue("Shard 2 of table upper has had no leader for 30 s."
                 + " Check that the members which keep it are running and agree on a leader. Then repeat the request.");
             fixture.assertCompleteWithoutLeftovers("after " + after, LOWER);
         }

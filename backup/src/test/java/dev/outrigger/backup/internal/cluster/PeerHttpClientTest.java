@@ -87,7 +87,7 @@ class PeerHttpClientTest {
         assertThat(new PeerHttpClient(PeerAccess.of(PeerCredentials.none()))
                         .send(url(""), "/x", new byte[0])
                         .error())
-                .isEqualTo("answered 409");
+                .startsWith("The answer with status 409 is not that of a sidecar.");
         assertThat(requests).allMatch(line -> line.contains(" null null"));
     }
 

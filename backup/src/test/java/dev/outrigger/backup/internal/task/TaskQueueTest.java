@@ -197,7 +197,7 @@ class TaskQueueTest {
         }
         assertThat(manual.current(task).state()).isEqualTo(TaskState.PENDING);
         assertThat(manual.current(task).waits()).isEqualTo(10);
-        assertThat(manual.current(task).lastError()).hasValue("This node has no memory left");
+        assertThat(manual.current(task).lastError()).hasValue("This node has no memory left. Give its Java process more memory, or lower backup-parallel-shards.");
         full.set(false);
         manual.tickAfter(Duration.ofMinutes(5));
 
