@@ -137,7 +137,7 @@ class ClusterOutageTest {
 
         JsonObject job = node("n1").await(restore(), "failed");
 
-        assertThat(job.string("last_error")).contains("member n3: ", REFUSED);
+        assertThat(job.string("last_error")).contains("Member n3 could not do its part. ", REFUSED);
         assertThat(job.longValue("waits")).isZero();
         assertThatNoTableIsReplacedAndNothingIsLeft();
     }
@@ -336,7 +336,7 @@ class ClusterOutageTest {
 
         JsonObject job = node("n1").await(start(type), "failed");
 
-        assertThat(job.string("last_error")).contains("member n3: ", REFUSED);
+        assertThat(job.string("last_error")).contains("Member n3 cannot use the store. ", REFUSED);
         assertThat(job.longValue("waits")).isZero();
         assertThat(node("n3").jobs(type + "-shards"))
                 .filteredOn(part -> part.string("state").equals("failed"))
@@ -352,13 +352,13 @@ class ClusterOutageTest {
         String job = start(type);
 
         assertThat(awaitWaiting(job).string("last_error"))
-                .contains("member n3: ", SILENT)
+                .contains("Member n3 cannot use the store. ", SILENT)
                 .doesNotContain("canary");
 
         JsonObject ended = advanceUntil(
                 job, Duration.ofSeconds(1), now -> now.string("state").equals("failed"));
         assertThat(ended.longValue("waits")).isEqualTo(2);
-        assertThat(ended.string("last_error")).contains("member n3: ", SILENT);
+        assertThat(ended.string("last_error")).contains("Member n3 cannot use the store. ", SILENT);
     }
 
     @Test

@@ -177,7 +177,7 @@ class ClusterRehearsalTest {
             }
         });
         assertThat(cluster.node("n1").await(prove(), "failed").string("last_error"))
-                .isEqualTo("member n3: table upper: it could not be restored beside the live tables; the log has more");
+                .isEqualTo("Member n3 could not do its part. table upper: it could not be restored beside the live tables; the log has more");
         cluster.node("n3").tables.setListener(StepListener.NONE);
         assertThatNothingIsLeft();
     }

@@ -170,7 +170,7 @@ class ClusterScheduleTest {
     void allMembersTellOfAFailedBackupUntilAnyOfThemMakesAGoodOne() throws Exception {
         cluster.nodes.values().forEach(node -> node.store.setHook(StoreHooks.refusing("403 AccessDenied")));
         advance(1);
-        String failure = "failed: 403 AccessDenied.";
+        String failure = "failed. 403 AccessDenied.";
         awaitLatestFailure(failure);
         List<TestCluster.Node> nodes = cluster.nodes.values().stream()
                 .sorted(Comparator.comparing(node -> node.jobs("backup").isEmpty()))
@@ -200,7 +200,7 @@ class ClusterScheduleTest {
     @Test
     void theLatestBackupsOfVersion1AreRead() throws Exception {
         storeLatestBackups(1);
-        awaitLatestFailure("was given up: no answer");
+        awaitLatestFailure("was given up: no answer.");
     }
 
     @Test

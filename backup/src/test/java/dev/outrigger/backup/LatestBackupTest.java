@@ -33,7 +33,7 @@ class LatestBackupTest {
     private static final Duration DAY = Duration.ofDays(1);
     private static final String GOOD = "the last backup recorded on this node was completed 0 min ago";
     private static final String NO_ANSWER = "For now, the store of backups is not available. no answer.";
-    private static final String REFUSED = "failed: 403 AccessDenied.";
+    private static final String REFUSED = "failed. 403 AccessDenied.";
     private static final String METRIC = "outrigger_backup_latest_failure_timestamp_seconds";
 
     private static final Hook REFUSING_WRITES = new Hook() {
@@ -113,7 +113,7 @@ class LatestBackupTest {
                 assertThat(Instant.parse(answer.string("latest_failure_at"))).isEqualTo(at);
                 assertThat(answer.string("latest_failure_location")).isEqualTo(TEST_LOCATION);
             }
-            assertThat(line()).contains("; " + sentence);
+            assertThat(line()).contains(". " + sentence);
             assertThat(node.sidecar.checks.get("backup-latest").check().message())
                     .contains(sentence);
             assertThat(failureMetrics()).containsExactly(METRIC + "{reason=\"" + reason + "\"} " + at.getEpochSecond());
@@ -222,7 +222,7 @@ class LatestBackupTest {
             }
             return ended;
         });
-        assertThat(failure()).contains("was given up: " + NO_ANSWER);
+        assertThat(failure()).contains("was given up. " + NO_ANSWER);
         assertThat(failureMetrics()).singleElement().asString().contains("given_up");
     }
 
@@ -267,7 +267,7 @@ class LatestBackupTest {
         node.advance(Duration.ofMinutes(5));
         node.await(first, "failed");
         node.store().setHook(StoreHooks.NONE);
-        assertShown("given_up", "was given up: 403 AccessDenied.");
+        assertShown("given_up", "was given up. 403 AccessDenied.");
     }
 
     private void cancel(String job) {

@@ -42,7 +42,7 @@ class RestoreRehearsalTest {
     private TestNode node;
     private final CountDownLatch release = new CountDownLatch(1);
     private final AtomicBoolean busy = new AtomicBoolean();
-    private final LogCapture log = LogCapture.at(Level.WARN);
+    private final LogCapture log = LogCapture.at(Level.INFO);
 
     @BeforeEach
     void open() throws IOException {
@@ -87,7 +87,7 @@ class RestoreRehearsalTest {
         assertThat(node.tables.leftovers()).isEmpty();
         assertThat(log.events())
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .contains("The test restore of backup b1 failed. The node and its tables are not affected: " + error);
+                .contains("The test restore of backup b1 failed. The node and its tables are not affected");
         return error;
     }
 

@@ -40,7 +40,7 @@ final class FailedBackupTest {
                         .isEqualTo(500));
 
         run(noTables, location, admin -> {
-            String news = "the backup of 2026-11-21T12:00:00Z to " + location + " failed: ";
+            String news = "The backup of 2026-11-21T12:00:00Z to " + location + " failed. ";
             JsonObject status = await().until(
                             () -> admin.json("/api/v1/status"),
                             document -> !document.string("health").equals("unknown"));
@@ -48,7 +48,7 @@ final class FailedBackupTest {
             assertThat(status.string("health")).isEqualTo("degraded");
             assertThat(status.objects("problems").get(0).string("message")).startsWith(news);
             assertThat(admin.get("/?verbose").body()).startsWith("DEGRADED").contains(news);
-            assertThat(admin.json("/api/v1/backups").string("latest_failure")).startsWith("failed: ");
+            assertThat(admin.json("/api/v1/backups").string("latest_failure")).startsWith("failed. ");
             assertThat(admin.get("/metrics").body())
                     .contains("outrigger_backup_latest_failure_timestamp_seconds{reason=\"failed\"} 1")
                     .contains(
