@@ -79,7 +79,7 @@ class BitRotTest {
             operator.backUp("b3");
             assertThat(operator.upkeep())
                     .startsWith(
-                            "the immutable file 1.segment of table orders, shard 0, has changed on node node-1, as backup b3")
+                            "The immutable file 1.segment of table orders, shard 0, has changed on node node-1, as backup b3")
                     .contains("Retention keeps backup b2, which has the earlier content");
             node.restart();
             operator.backUp("b4", "b5");
@@ -116,7 +116,7 @@ class BitRotTest {
             assertThat(awaitStatus(coordinator, HealthStatus.UNHEALTHY)
                             .message()
                             .orElseThrow())
-                    .contains("an immutable file of table upper, shard 2, has changed on node n3");
+                    .contains("An immutable file of table upper, shard 2, has changed on node n3");
 
             String removal = removalIn(report.action().orElseThrow());
             assertThat(TestNode.responseText(coordinator.send(Method.DELETE, removal, "")))

@@ -121,7 +121,7 @@ class CalendarBackupsTest {
                         .check()
                         .message()
                         .orElseThrow())
-                .contains("the scheduled verification", "is left out");
+                .contains("The scheduled verification", "is left out");
     }
 
     @Test

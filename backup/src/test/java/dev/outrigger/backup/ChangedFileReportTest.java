@@ -98,7 +98,7 @@ class ChangedFileReportTest {
     void theCheckNamesFileBackupAndRemedyAlsoAfterARestartUntilItsAdviceIsFollowed() throws Exception {
         findChange();
         String report =
-                "the immutable file data/a of table orders, shard 0, has changed on node node-1, as backup b2 at "
+                "The immutable file data/a of table orders, shard 0, has changed on node node-1, as backup b2 at "
                         + TEST_LOCATION + " has found. Retention keeps backup b1, which has the earlier content."
                         + " Check the disk and the files of table orders that GET /api/v1" + LIST + " lists."
                         + " If they are damaged, get them back from a replica or an earlier backup."
@@ -216,7 +216,7 @@ class ChangedFileReportTest {
         String name = firstRecord().string("name");
         node.store().newClient().replace(new ObjectName(name), new byte[] {'{'});
         assertThat(operator.upkeep())
-                .startsWith("immutable files of table orders have changed, but their record " + name + " at "
+                .startsWith("Immutable files of table orders have changed, but their record " + name + " at "
                         + TEST_LOCATION + " cannot be read. Retention keeps backup b1,");
         assertThat(firstRecord().optionalObject("change")).isEmpty();
         assertThat(followAdvice()).isEqualTo("204 ");
@@ -227,7 +227,7 @@ class ChangedFileReportTest {
         recipients = TestKey.OFFLINE.recipients();
         findChange();
         assertThat(operator.upkeep())
-                .startsWith("an immutable file of table orders, shard 0, has changed on node node-1")
+                .startsWith("An immutable file of table orders, shard 0, has changed on node node-1")
                 .contains("that node has logged them at 2026-01-01T00:00:00Z. Retention keeps backup b1");
     }
 

@@ -353,7 +353,7 @@ class EncryptedBackupsTest {
                         builder -> encryptingTo(ONLINE)
                                 .apply(builder)
                                 .policy(BackupPolicy.at(TEST_LOCATION).proveEvery(Duration.ofDays(1))),
-                "identity: a public key", builder -> builder.decryptWith(() -> SecretValue.of(key)),
+                "the private key: line 1 has a public key", builder -> builder.decryptWith(() -> SecretValue.of(key)),
                 "has a typing error",
                         builder -> encryptingTo(ONLINE)
                                 .apply(builder)

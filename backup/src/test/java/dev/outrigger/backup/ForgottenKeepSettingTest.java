@@ -386,7 +386,7 @@ class ForgottenKeepSettingTest {
                 .contains(FIRST_RECORD.value());
         assertThat(host.operator.listed("retention").get("b1")).startsWith("stays");
         assertThat(host.operator.upkeep())
-                .contains("retention deletes nothing", FIRST_RECORD.value(), "Repair that file");
+                .contains("Retention deletes nothing", FIRST_RECORD.value(), "Repair that file");
     }
 
     @Test

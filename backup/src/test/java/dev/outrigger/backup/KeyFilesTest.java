@@ -82,7 +82,7 @@ class KeyFilesTest {
         Files.createSymbolicLink(file, Path.of("..data/key"));
         startWith(IDENTITY, file);
         node.backUp("b1");
-        assertThat(restore()).startsWith("422 ").contains("identity: none", file + ": No such file");
+        assertThat(restore()).startsWith("422 ").contains("identity: none", file + " (" + IDENTITY + "): it does not exist");
         assertThat(check().status()).isEqualTo(HealthResult.healthy().status());
 
         Path version = Files.createDirectory(directory.resolve("..1"));
@@ -185,8 +185,8 @@ class KeyFilesTest {
         for (String setting : List.of(SIGNING, ACCEPTED, RECIPIENTS)) {
             assertThatThrownBy(() -> startWith(setting, file))
                     .isInstanceOf(IOException.class)
-                    .hasMessageStartingWith(setting + ": " + file + ": too long");
-            assertThatThrownBy(() -> startWith(setting, file + "2")).hasMessageContaining(file + "2: No such file");
+                    .hasMessageStartingWith("Cannot read " + file + " (" + setting + "): it has more than 1 MiB");
+            assertThatThrownBy(() -> startWith(setting, file + "2")).hasMessageContaining(file + "2 (" + setting + "): it does not exist");
         }
     }
 
@@ -194,7 +194,7 @@ class KeyFilesTest {
     void aSkippedRecipientNeverLeadsToABackupInClear() throws Exception {
         for (String text : List.of(SSH, "", "# " + OTHER.recipient())) {
             Files.writeString(file, text);
-            assertThatThrownBy(() -> startWith(RECIPIENTS, file)).hasMessageStartingWith(RECIPIENTS + ": " + file);
+            assertThatThrownBy(() -> startWith(RECIPIENTS, file)).hasMessageStartingWith("Cannot use " + file + " (" + RECIPIENTS + "): ");
         }
 
         Files.writeString(file, OTHER.recipient() + " # online\n" + SSH);
@@ -208,7 +208,7 @@ class KeyFilesTest {
     @Test
     void aMissingFileWithAUsualNameIsShown() {
         assertThatThrownBy(() -> startWith(RECIPIENTS, "recipients.txt"))
-                .hasMessageContaining("recipients.txt: No such file");
+                .hasMessageContaining("recipients.txt (" + RECIPIENTS + "): it does not exist");
     }
 
     @Test
@@ -294,7 +294,7 @@ class KeyFilesTest {
                     : List.of(secret, "/Zq/" + secret + "=", secret + "\0", secret + ",,", secret.repeat(20));
             for (String value : values) {
                 Throwable failure = catchThrowable(() -> startWith(setting, value));
-                assertThat(failure).hasMessageStartingWith(setting);
+                assertThat(failure).hasMessageMatching("(?s)(Cannot read )?" + setting + ".*");
                 assertThat(Throwables.getStackTrace(failure)).doesNotContain(secret);
             }
         }

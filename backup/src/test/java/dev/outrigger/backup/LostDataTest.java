@@ -191,7 +191,7 @@ class LostDataTest {
         node.store().setHook(StoreHooks.failingAlways());
         startOnANewDisk();
         host.eventually(() -> assertThat(reason())
-                .contains(TEST_LOCATION + " cannot be searched: ")
+                .contains(TEST_LOCATION + " cannot be searched. ")
                 .doesNotContain("canary"));
         assertThat(waits()).isTrue();
 

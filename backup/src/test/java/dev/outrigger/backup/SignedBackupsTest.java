@@ -59,8 +59,9 @@ class SignedBackupsTest {
                 .isEqualTo(
                         problem(
                                 422,
-                                "the manifest's signature is wrong (expected: signed with this host's key)."
-                                        + " For a backup of an earlier key, set backup-accept-signing-key-file, which is acceptSigningKey() in code"));
+                                "The signature of backup b1 does not fit this node's key: it was signed with another key, or changed since."
+                                        + " Check backup-signing-key-file, in which a final line break counts too."
+                                        + " Add an earlier key with backup-accept-signing-key-file (acceptSigningKey() in code)."));
         assertThat(node.get("/backups?location=" + TEST_LOCATION)).contains("\"status\":\"corrupt\"");
     }
 
@@ -94,7 +95,9 @@ class SignedBackupsTest {
                 .isEqualTo(
                         problem(
                                 422,
-                                "the manifest is not signed (expected: signed with this host's key). For a backup that is older than the key, set backup-accept-unsigned, which is acceptUnsigned() in code"));
+                                "This node has a signing key, but backup b1 is not signed. It is older than the key, or somebody has changed it."
+                                        + " Only if you are sure that it is older, set backup-accept-unsigned (acceptUnsigned() in code)."
+                                        + " The node then accepts forged backups too."));
         assertThat(node.get("/backups?location=" + TEST_LOCATION)).contains("\"status\":\"corrupt\"");
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION)).startsWith("422 ");
 

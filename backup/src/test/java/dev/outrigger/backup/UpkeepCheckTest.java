@@ -104,10 +104,24 @@ class UpkeepCheckTest {
                         .orElseThrow())
                 .anyMatch(warning -> warning.startsWith("no retention rule deletes"));
         assertFailsAlsoAfterARestart(
-                "retention deletes nothing at " + TEST_LOCATION, "backup unsigned", "accept unsigned");
+                "Retention deletes nothing at " + TEST_LOCATION, "backup unsigned", "backup-accept-unsigned", "forged");
 
         operator.delete("unsigned", "&last=true");
         assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void aWrongSigningKeyGetsNoAdviceToAcceptUnsignedBackupsOrToDeleteOne() throws Exception {
+        byte[] key = new byte[32];
+        start(builder -> builder.signingKey(key.clone()).policy(POLICY));
+        operator.backUp("b1");
+        key[0] = 1;
+        node.restart();
+
+        assertThat(check())
+                .contains("The signature of backup b1 does not fit")
+                .containsOnlyOnce("Check backup-signing-key-file")
+                .doesNotContain("unsigned", "last=true");
     }
 
     @ParameterizedTest
@@ -124,7 +138,7 @@ class UpkeepCheckTest {
         });
         operator.backUp("b1", "b2");
 
-        assertFailsAlsoAfterARestart("retention at " + TEST_LOCATION + " has failed", "403 AccessDenied");
+        assertFailsAlsoAfterARestart("Retention at " + TEST_LOCATION + " has failed", "403 AccessDenied");
 
         String retry = "/jobs/" + node.jobs("gc").get(0).string("id") + "/retry";
         assertThat(check()).contains(retry);
@@ -149,7 +163,7 @@ class UpkeepCheckTest {
         }
 
         assertThat(check())
-                .contains("retention at " + TEST_LOCATION + " has waited for more than 6 hours", "no answer");
+                .contains("Retention at " + TEST_LOCATION + " has waited for more than 6 hours", "no answer");
     }
 
     @Test
@@ -184,7 +198,7 @@ class UpkeepCheckTest {
                 node.store().list("b2-cluster-damaged-", "", 1).get(0).name().value();
 
         node.store().setHook(StoreHooks.unreadable(result, new StoreFaultException("bad sector", "disk", null)));
-        assertThat(check()).contains("backup b2 at", "all its tables");
+        assertThat(check()).contains("Backup b2 at", "all its tables");
         node.store().replace(new ObjectName("b1-cluster-metadata.json"), new byte[1]);
         node.restart();
 
@@ -203,7 +217,7 @@ class UpkeepCheckTest {
         assertThat(check()).isEmpty();
         operator.advance(DAY);
 
-        assertFailsAlsoAfterARestart("the scheduled test restore at", "private key");
+        assertFailsAlsoAfterARestart("The scheduled test restore at", "private key");
     }
 
     @Test
@@ -214,7 +228,7 @@ class UpkeepCheckTest {
         operator.advance(DAY);
         operator.advance(DAY);
 
-        assertFailsAlsoAfterARestart("the scheduled verification at", "no answer");
+        assertFailsAlsoAfterARestart("The scheduled verification at", "no answer");
 
         node.store().setHook(StoreHooks.NONE);
         operator.advance(DAY);
@@ -230,7 +244,7 @@ class UpkeepCheckTest {
         operator.verify("b2");
         operator.run("/backup?wait=0", TestNode.backupRequest("other", "\"table_names\":[\"orders\"]"));
 
-        assertFailsAlsoAfterARestart("backup b2 at", "table users", "Back up all tables");
+        assertFailsAlsoAfterARestart("Backup b2 at", "table users", "Back up all tables");
 
         operator.backUp("b3");
         assertThat(check()).isEmpty();
@@ -249,7 +263,7 @@ class UpkeepCheckTest {
 
         assertThat(operator.listed("series").values()).doesNotHaveDuplicates();
         assertFailsAlsoAfterARestart(
-                "keeps all pieces", "DELETE /api/v1/backups/b2?unfinished=true&location=" + TEST_LOCATION);
+                "keeps the unused data", "DELETE /api/v1/backups/b2?unfinished=true&location=" + TEST_LOCATION);
 
         operator.delete("b2", "&unfinished=true");
         assertThat(check()).isEmpty();
@@ -296,7 +310,7 @@ class UpkeepCheckTest {
         loseStateDirectory();
         operator.backUp("b3");
 
-        assertFailsAlsoAfterARestart("2 starts with a new state directory", "DELETE /api/v1/replacement");
+        assertFailsAlsoAfterARestart("started 2 times with a new state directory", "DELETE /api/v1/replacement");
 
         node.delete("/replacement");
         assertThat(check()).isEmpty();

@@ -61,9 +61,9 @@ public final class KeyText {
 
     /** Refuses a line. If it has a wrong encoding, that is the cause. */
     UnusableFileException refusal(Line line, String found, String remedy) {
-        return TypedText.fault(line.text()).isPresent()
-                ? refusal(line + " has bytes of another encoding", "Save it as UTF-8, or as UTF-16 with a byte order mark.")
-                : refusal(line + " has " + found, remedy);
+        return TypedText.fault(line.text())
+                .map(fault -> new UnusableFileException("Cannot use " + name + ": " + line + " has " + fault))
+                .orElseGet(() -> refusal(line + " has " + found, remedy));
     }
 
     UnusableFileException refusal(String cause, String remedy) {

@@ -1,7 +1,9 @@
 package dev.outrigger.backup.internal.pieces;
 
+import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
@@ -18,11 +20,13 @@ public final class FailedReadException extends StoreException {
 
     private static final Pattern REASON = Pattern.compile("(file|piece): \\S+" + WORDS);
 
+    private final String description;
     private final transient ObjectName file;
     private final transient StoredFile.Read<?> again;
 
     FailedReadException(ObjectName file, String label, StoreException failure, StoredFile.Read<?> again) {
         super(failure.kind(), label + WORDS + failure.reason(), "the store of backups", failure);
+        this.description = Sentences.join(BackupFile.sentence(label + " cannot be read"), failure.describe());
         this.file = file;
         this.again = again;
     }
@@ -39,6 +43,12 @@ public final class FailedReadException extends StoreException {
     @Override
     public boolean mayConcernOneObject() {
         return true;
+    }
+
+    /** The reason keeps the form in which it is stored. */
+    @Override
+    public String describe() {
+        return description;
     }
 
     /** Another request, which tells an unreadable file from a store that fails as a whole. */

@@ -115,7 +115,9 @@ final class Survey {
     /** The message has the remedy of its kind, which belongs into the action. */
     private void addUnreadable(String effect, String message) {
         Optional<Kind> kind = Stream.of(Kind.values()).filter(each -> message.endsWith(each.remedy())).findFirst();
-        String reason = message.substring(0, message.length() - kind.map(Kind::remedy).orElse("").length());
+        String reason = kind.map(known -> message.replace(known.remedy(), "").replaceFirst("^backup \\S+: ", ""))
+                .orElseGet(() -> message.replaceFirst(
+                        "^(backup \\S+): " + StoredManifests.NOT_RETURNED, "The store does not return that of $1. "));
         found.add(new Stoppage(
                 Sentences.join(effect + " at " + location + ", because a manifest cannot be read", reason),
                 kind.map(known -> known == Kind.MALFORMED ? REMEDY_FOR_DAMAGE : known.remedy())
@@ -164,7 +166,7 @@ final class Survey {
             }
         } catch (UnreadableKeepRecordException e) {
             found.add(new Stoppage(
-                    Sentences.join("Retention deletes nothing at " + location, String.valueOf(e.getMessage())),
+                    "Retention deletes nothing at " + location + ", since " + e.getMessage(),
                     UnreadableKeepRecordException.REMEDY));
         }
     }
@@ -191,7 +193,7 @@ final class Survey {
                     .ifPresent(lost -> found.add(new Stoppage(
                             "The unfinished backup " + id.clientId() + " at " + location + " keeps "
                                     + (lock.get().lock().isPresent() ? "the unused data of its incremental series" : "its files")
-                                    + " from being removed. " + lost.evidence(),
+                                    + " from being removed: " + lost.evidence(),
                             lost.remedy())));
         }
     }

@@ -25,6 +25,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Logs and stores what a job has found out about backups. Damage of an incremental backup is stored for each backup that it affects:
@@ -171,25 +172,31 @@ public final class ResultWriter {
     }
 
     void logDamage(VerificationResult result) {
-        String damage = "Backup " + result.id() + " is damaged: " + result.missing() + " of its files "
-                + (result.missing() == 1 ? "is" : "are") + " missing, and " + result.corrupt() + " corrupt"
-                + (result.hasDoubt() ? " or unreadable." : ".");
-        // A manifest that this node refuses may be intact, and its finding has the remedy.
-        String remedy = result.outcome() == Outcome.UNREADABLE
-                ? ""
-                : result.hasDoubt()
-                        ? "Let the store return the unreadable files, and verify the backup again."
-                        : "Make a new backup, and find out what has changed or removed files at " + repository.location();
-        control.log(Sentences.join(damage, remedy));
-        LOG.warn("{}", Sentences.join(damage, remedy));
+        if (result.outcome() == Outcome.UNREADABLE) {
+            // The backup may be intact, and only the key wrong. The finding tells, and has the remedy.
+            report(Sentences.join(
+                    "Backup " + result.id() + " cannot be verified, and is listed as corrupt",
+                    result.findings().stream().map(DamagedFile::reason).collect(Collectors.joining(" "))));
+            return;
+        }
+        report("Backup " + result.id() + " is damaged (missing files: " + result.missing()
+                + (result.hasDoubt() ? ", corrupt or unreadable files: " : ", corrupt files: ") + result.corrupt() + "). "
+                + (result.hasDoubt()
+                        ? "Repair what keeps the store from returning files, and verify the backup again."
+                        : "Make a new backup, and find out what has changed or removed files at " + repository.location() + "."));
         result.findings().stream()
                 .limit(MAX_LOGGED)
                 .forEach(finding -> LOG.warn(
-                        "Backup {}: file {} is {}. {}",
+                        "Backup {}: file {} is {}.{}",
                         result.id(),
                         finding.file(),
                         finding.isDoubt() ? "in doubt" : finding.state().label(),
-                        BackupFile.sentence(finding.reason())));
+                        finding.reason().equals(BackupFile.missing(finding.file())) ? "" : " " + BackupFile.sentence(finding.reason())));
+    }
+
+    private void report(String damage) {
+        control.log(damage);
+        LOG.warn("{}", damage);
     }
 
     /** Throws a failure that may pass. */

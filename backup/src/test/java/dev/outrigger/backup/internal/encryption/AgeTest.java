@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,16 +94,16 @@ class AgeTest {
                         ONLINE.file().reveal(),
                         "a private key",
                         ONLINE.identity().substring(16),
-                        "another text of 58 characters",
+                        "a text of 58 characters",
                         "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 ops@example",
                         "an SSH key",
                         "age1yubikey1qwt50d05nh5vutpdzmlg5wn80xq5negm4uj9ghv0snvdd3yysf5yw3rhl3t",
                         "a key of a plugin",
                         " ",
-                        "none")
+                        "no key")
                 .forEach((text, found) -> assertThatIllegalArgumentException()
                         .isThrownBy(() -> Recipients.parse(OFFLINE.recipient(), text))
-                        .withMessageStartingWith("recipient: " + found)
+                        .withMessageMatching("Cannot use a recipient: (line \\d|it) has " + Pattern.quote(found) + ".*")
                         .withMessageNotContaining(
                                 ONLINE.identity().substring(20, 30).toLowerCase(Locale.ROOT)));
         assertThatIllegalArgumentException().isThrownBy(Recipients::parse);
@@ -124,18 +125,18 @@ class AgeTest {
                         key.substring(0, 73) + (key.endsWith("Q") ? "P" : "Q"),
                         "a key with a typing error",
                         key.substring(0, 70),
-                        "a key with a typing error: it has 70 characters in place of 74",
+                        "a key with a typing error (it has 70 characters in place of 74)",
                         ONLINE.recipient(),
                         "a public key",
                         "-----BEGIN AGE ENCRYPTED FILE-----",
-                        "a file that is itself encrypted",
+                        "the header of a file that is itself encrypted",
                         "-----BEGIN OPENSSH PRIVATE KEY-----",
                         "a key of SSH",
                         "# only a comment",
                         "no key")
                 .forEach((text, found) -> assertThatIllegalArgumentException()
                         .isThrownBy(() -> Identities.parse(text))
-                        .withMessageStartingWith("identity: " + found)
+                        .withMessageMatching("Cannot use the private key: (line 1|it) has " + Pattern.quote(found) + ".*")
                         .withMessageNotContaining(key.substring(20, 30))
                         .withNoCause());
     }

@@ -34,7 +34,7 @@ class TimedKeyReaderTest {
     void aFileThatHangsCostsOneThreadAndIsReadAgainLater() throws Exception {
         TimedKeyReader reader = new TimedKeyReader(file, true, Duration.ofMillis(100));
         for (int i = 0; i < 100; i++) {
-            assertThatIOException().isThrownBy(reader::read).withMessageContaining(pipe + ": no answer");
+            assertThatIOException().isThrownBy(reader::read).withMessageContaining(pipe + " (key): there was no answer");
         }
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> thread.getName().equals("outrigger-backup-keys"))
@@ -63,6 +63,6 @@ class TimedKeyReaderTest {
 
     @Test
     void aPipeIsNoIdentityFileOfANode() {
-        assertThat(HostIdentities.inFile(file).get().fault().orElseThrow()).contains(pipe + ": a pipe");
+        assertThat(HostIdentities.inFile(file).get().fault().orElseThrow()).contains(pipe + " (key): it is a pipe");
     }
 }

@@ -17,9 +17,8 @@ class ManifestCodecTest {
 
     private static final ManifestCodec CODEC = new ManifestCodec(ManifestSigner.NONE);
     private static final ManifestCodec SIGNING = new ManifestCodec(SampleDocuments.SIGNER);
-    private static final String UNSIGNED =
-            "the manifest is not signed (expected: signed with this host's key). For a backup that is older than the key, set backup-accept-unsigned, which is acceptUnsigned() in code";
-    private static final String WRONG = "the manifest's signature is wrong (expected: signed with this host's key)";
+    private static final String UNSIGNED = "This node has a signing key, but backup b1 is not signed.";
+    private static final String WRONG = "The signature of backup b1 does not fit this node's key";
 
     private static String text(byte[] document) {
         return new String(document, UTF_8);
@@ -107,30 +106,29 @@ class ManifestCodecTest {
                         new Malformed(
                                 "\"min_reader_version\":1",
                                 "\"min_reader_version\":3",
-                                "min_reader_version: 3 (expected: <= 2): the backup was written by a newer version,"
-                                        + " which is needed to read it"),
+                                "Backup b1 was made by a later version of Outrigger, in format 3. This version reads formats up to 2."),
                         new Malformed("\"min_reader_version\":1,", "", "min_reader_version: missing"),
                         new Malformed(
                                 "\"backup_id\":\"b1\"",
                                 "\"backup_id\":\"b2\"",
-                                "backup_id: not the one under whose name the manifest was found"),
+                                "it names another backup"),
                         new Malformed("\"sequence\":3,", "", "sequence: missing"),
-                        new Malformed("\"sequence\":3", "\"sequence\":0", "sequence: 0 (expected: 1 to"),
+                        new Malformed("\"sequence\":3", "\"sequence\":0", "sequence: 0; it must be 1 to"),
                         new Malformed("\"tables\":[", "\"tables\":[" + twice, "a table is there twice"),
                         new Malformed(
-                                "\"tables\":[", "\"tabels\":[", "tables: missing (expected: an array of objects)"),
+                                "\"tables\":[", "\"tabels\":[", "tables: missing; it must be an array of objects"),
                         new Malformed(
                                 "\"status\":\"partial\"", "\"status\":\"odd\"", "status: unknown to this version"),
                         new Malformed("\"status\":\"partial\"", "\"status\":\"Partial\"", "status: unknown"),
-                        new Malformed("2026-11-01T02", "2026-11-31T02", "the manifest is malformed: "),
+                        new Malformed("2026-11-01T02", "2026-11-31T02", "of backup b1 is damaged (a time is malformed)"),
                         new Malformed("\"product\":\"kv-node\"", "\"product\":\"KV\"", "product: 'KV'"),
                         new Malformed("\"kv_node_version\"", "\"version\"", "kv_node_version: missing"),
-                        new Malformed("\"token\":\"t0\"", "\"token\":0", "token: a number (expected: a text)"),
+                        new Malformed("\"token\":\"t0\"", "\"token\":0", "token: a number; it must be a text"),
                         new Malformed(
                                 "\"token\":\"t0\"", "\"token\":\"t0\",\"token\":\"t1\"", "a field is there twice"),
-                        new Malformed("\"storage\":{", "\"x\":{", "storage: missing (expected: an object)"),
-                        new Malformed("\"raw_bytes\":2048", "\"raw_bytes\":" + Long.MAX_VALUE, "long overflow"),
-                        new Malformed("\"bytes\":20", "\"bytes\":" + Long.MAX_VALUE, "long overflow"),
+                        new Malformed("\"storage\":{", "\"x\":{", "storage: missing; it must be an object"),
+                        new Malformed("\"raw_bytes\":2048", "\"raw_bytes\":" + Long.MAX_VALUE, "a number is malformed or too large"),
+                        new Malformed("\"bytes\":20", "\"bytes\":" + Long.MAX_VALUE, "a number is malformed or too large"),
                         new Malformed("]}]}", "]}]} {}", "something follows the object"),
                         new Malformed("]}]}", "]}]", "malformed"),
                         new Malformed(SampleDocuments.MANIFEST, "", "JSON: empty"),
@@ -146,7 +144,7 @@ class ManifestCodecTest {
     @Test
     void aDocumentThatIsTooLargeIsRefused() {
         byte[] large = (SampleDocuments.MANIFEST + " ".repeat(ManifestCodec.MAX_BYTES)).getBytes(UTF_8);
-        assertRefused(CODEC, large, "bytes (expected: <= 16777216)");
+        assertRefused(CODEC, large, "bytes; it must be <= 16777216");
     }
 
     @Test
@@ -170,7 +168,7 @@ class ManifestCodecTest {
                 signed.replace(member, ",\"signature\":null"),
                 signed.replace(member, ",\"signature\":\"\""));
         for (String document : misplaced) {
-            assertRefused(SIGNING, document.getBytes(UTF_8), UNSIGNED);
+            assertRefused(SIGNING, document.getBytes(UTF_8), WRONG);
         }
         assertRefused(SIGNING, signed.replace("\"t0\"", "\"t1\"").getBytes(UTF_8), WRONG);
         assertRefused(
@@ -189,7 +187,7 @@ class ManifestCodecTest {
         byte[] first = SampleDocuments.MANIFEST
                 .replace("{\"format", "{\"signature\":\"x\",\"format")
                 .getBytes(UTF_8);
-        assertRefused(lenient, first, UNSIGNED);
+        assertRefused(lenient, first, WRONG);
     }
 
     @Test

@@ -113,19 +113,19 @@ final class SampleDocuments {
 
     /** Malformed entries of tables, for manifests and locks. */
     static Stream<Malformed> malformedTables() {
-        String file = "file: not what this backup's would be called (expected: ";
+        String file = "it lists another file in place of ";
         return Stream.of(
                 new Malformed("users%2F2-b1-metadata", "users%2F2-b2-metadata", file + NAMES.metadata(USERS) + ")"),
                 new Malformed("\"file\":\"shard-0", "\"file\":\"../shard-0", file + NAMES.shard(USERS, 0) + ")"),
                 new Malformed("\"file\":\"shard-0", "\"file\":\"shard-7", file + NAMES.shard(USERS, 0) + ")"),
                 new Malformed(
-                        "\"bytes\":10", "\"bytes\":-1", "bytes of users%2F2-b1-metadata.json: -1 (expected: >= 0)"),
-                new Malformed("\"bytes\":20", "\"bytes\":-1", "-1 (expected: >= 0)"),
+                        "\"bytes\":10", "\"bytes\":-1", "bytes of users%2F2-b1-metadata.json: -1; it must be >= 0"),
+                new Malformed("\"bytes\":20", "\"bytes\":-1", "-1; it must be >= 0"),
                 new Malformed(
-                        "\"raw_bytes\":2048", "\"raw_bytes\":-1", "shard: 0, -1 bytes, 1 entries (expected: >= 0)"),
-                new Malformed("\"entries\":1", "\"entries\":-1", "shard: 0, 2048 bytes, -1 entries (expected: >= 0)"),
+                        "\"raw_bytes\":2048", "\"raw_bytes\":-1", "shard: 0, -1 bytes, 1 entries; it must be >= 0"),
+                new Malformed("\"entries\":1", "\"entries\":-1", "shard: 0, 2048 bytes, -1 entries; it must be >= 0"),
                 new Malformed("\"id\":0,\"file\":\"shard-0", "\"id\":-1,\"file\":\"shard--1", "shard: -1, 2048 bytes"),
-                new Malformed("\"id\":7,", "\"id\":4294967303,", "integer overflow"),
+                new Malformed("\"id\":7,", "\"id\":4294967303,", "a number is malformed or too large"),
                 new Malformed("\"id\":0,\"file\":\"shard-0", "\"id\":8,\"file\":\"shard-8", "shards out of order"),
                 new Malformed("\"id\":0,\"file\":\"shard-0", "\"id\":7,\"file\":\"shard-7", "shards out of order"),
                 new Malformed("\"shard_count\":2", "\"shard_count\":3", "table users/2 contradicts itself"),
@@ -134,11 +134,11 @@ final class SampleDocuments {
                 new Malformed("\"error\":null", "\"error\":\"why\"", "table users/2: neither complete nor failed"),
                 new Malformed(
                         "\"metadata\":{", "\"metadata\":null,\"x\":{", "table users/2: neither complete nor failed"),
-                new Malformed("\"shards\":[{", "\"fewer\":[{", "shards: missing (expected: an array of objects)"),
+                new Malformed("\"shards\":[{", "\"fewer\":[{", "shards: missing; it must be an array of objects"),
                 new Malformed("\"sha256\":\"" + A, "\"sha256\":\"A" + A.substring(1), "sha256: 'Aaaa"),
                 new Malformed("\"sha256\":\"" + A, "\"sha256\":\"a" + A, "64 hexadecimal digits"),
-                new Malformed("\"name\":\"users/2\"", "\"name\":\"\"", "table: '' (expected: 1 to 96 bytes"),
-                new Malformed("\"node\":\"n1\"", "\"edon\":\"n1\"", "node: missing (expected: a text)"),
+                new Malformed("\"name\":\"users/2\"", "\"name\":\"\"", "table: ''; it must be 1 to 96 bytes"),
+                new Malformed("\"node\":\"n1\"", "\"edon\":\"n1\"", "node: missing; it must be a text"),
                 new Malformed("\"raw_bytes\":2048", "\"raw_bytes\":2048.5", "raw_bytes: "),
                 new Malformed("\"raw_bytes\":2048", "\"raw_bytes\":\"2048\"", "raw_bytes: a text"));
     }

@@ -101,7 +101,7 @@ class TableMetadataTest {
                 new TableDescription("", "null", "null", none))) {
             assertThatThrownBy(() -> new TableMetadata(NAME, description, List.of()).encode())
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageStartingWith("description of table users/2: ");
+                    .hasMessageStartingWith("The host's description of table users/2 cannot be stored");
         }
     }
 
@@ -120,7 +120,7 @@ class TableMetadataTest {
         String large = "\"" + "a".repeat(TableMetadata.MAX_BYTES) + "\"";
         assertThatThrownBy(() -> metadata(large).encode())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("(expected: <= 16777216)");
+                .hasMessageContaining("it must be <= 16777216");
     }
 
     static Stream<Malformed> malformed() {
@@ -128,18 +128,18 @@ class TableMetadataTest {
                 new Malformed(
                         "\"format_version\":1",
                         "\"format_version\":2",
-                        "format_version of table users/2 (expected: 1)"),
+                        "of table users/2 has a format that this version cannot read"),
                 new Malformed(
                         "\"name\":\"users/2\"",
                         "\"name\":\"users\"",
-                        "the metadata is another table's (expected: users/2)"),
-                new Malformed("\"shards\":{", "\"x\":{", "shards: missing (expected: an object)"),
-                new Malformed("\"schema\":{", "\"x\":{", "schema: missing (expected: a text)"),
-                new Malformed("\"7\":{", "\"-7\":{", "id: -7 (expected: >= 0)"),
-                new Malformed("\"7\":{", "\"seven\":{", "seven"),
+                        "of table users/2 is that of another table"),
+                new Malformed("\"shards\":{", "\"x\":{", "shards: missing; it must be an object"),
+                new Malformed("\"schema\":{", "\"x\":{", "schema: missing; it must be a text"),
+                new Malformed("\"7\":{", "\"-7\":{", "id: -7; it must be >= 0"),
+                new Malformed("\"7\":{", "\"seven\":{", "a number is malformed"),
                 new Malformed("\"7\":{", "\"0\":{", "a field is there twice"),
                 new Malformed("\"range_end\":\"\"", "\"range_end\":null", "range_end: missing"),
-                new Malformed("\"term\":12", "\"term\":-2", "applied index and term: 0, -2 (expected: >= -1)"),
+                new Malformed("\"term\":12", "\"term\":-2", "applied index and term: 0, -2; it must be >= -1"),
                 new Malformed("}}}", "}}", "malformed"));
     }
 

@@ -185,8 +185,8 @@ class RestorePlannerTest {
         assertRefused(
                 overwrite(),
                 Reason.UNUSABLE,
-                "min_reader_version: 3 (expected: <= 2): the backup was written by a newer version,"
-                        + " which is needed to read it");
+                "Backup b1 was made by a later version of Outrigger, in format 3. This version reads formats up to 2."
+                        + " Upgrade to the version that has made the backup.");
     }
 
     @Test
@@ -197,7 +197,7 @@ class RestorePlannerTest {
         assertRefused(overwrite(), Reason.UNUSABLE, "file: " + file + " is missing");
         sharedStore.putIfAbsent(file, new byte[3]);
         assertRefused(
-                overwrite(), Reason.UNUSABLE, "file: " + file + " has 3 bytes (expected: " + content.length + ")");
+                overwrite(), Reason.UNUSABLE, "file: " + file + " has 3 bytes, but was written with " + content.length);
     }
 
     @Test
@@ -227,7 +227,8 @@ class RestorePlannerTest {
                 MANIFEST,
                 manifest.replaceAll("\"raw_bytes\":\\d+", "\"raw_bytes\":" + Long.MAX_VALUE)
                         .getBytes(UTF_8));
-        assertRefused(overwrite(), Reason.UNUSABLE, "the manifest is malformed: long overflow");
+        assertRefused(overwrite(), Reason.UNUSABLE, "The manifest b1-cluster-metadata.json of backup b1 is damaged (a number is malformed or too large)."
+                + " Put back an intact copy of that file, or use another backup.");
     }
 
     private RestoreContext context(PlanStore plans) {

@@ -259,6 +259,6 @@ class BackupVerifierTest {
         assertThat(log.events())
                 .filteredOn(event -> event.getLevel() == Level.WARN)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line -> line.startsWith("Backup b1: file " + ARCHIVE + " is corrupt: "));
+                .anyMatch(line -> line.startsWith("Backup b1: file " + ARCHIVE + " is corrupt. "));
     }
 }

@@ -54,7 +54,7 @@ class ScrubTest {
                 .extracting(Scrub.Result::backups, Scrub.Result::fine, Scrub.Result::missing, Scrub.Result::corrupt)
                 .containsExactly(4, 17L, 1L, 2L);
         assertThat(result.damaged()).extracting(damaged -> damaged.id().value()).containsExactly("b2", "b3");
-        assertThat(control.messages()).contains("backup b2 is damaged: 1 files missing, 1 corrupt");
+        assertThat(control.messages()).anyMatch(line -> line.startsWith("Backup b2 is damaged (missing files: 1, corrupt files: 1)."));
         assertThat(statuses())
                 .containsExactly(
                         EntryStatus.COMPLETED, EntryStatus.DAMAGED, EntryStatus.DAMAGED, EntryStatus.COMPLETED);

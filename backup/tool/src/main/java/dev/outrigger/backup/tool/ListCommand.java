@@ -240,13 +240,13 @@ final class ListCommand extends LocationCommand {
 
     /** A damaged backup is a line of the list. But a script must notice a list with gaps, and a key that is of no use here. */
     private static void requireTrustworthy(OpenLocation at, List<BackupEntry> all, List<Row> rows) throws IOException {
-        long unread = all.stream().filter(backup -> backup.error().isPresent()).count();
-        if (unread > 0) {
+        List<String> unread = all.stream().flatMap(backup -> backup.error().stream()).toList();
+        if (!unread.isEmpty()) {
             throw new ToolException(
                     ExitCode.STORE,
-                    "The store has not returned " + Wording.count(unread, "manifest")
+                    "The store has not returned " + Wording.count(unread.size(),  "manifest")
                             + ", so the list may lack the best backup. "
-                            + ToolException.reword(all.stream().flatMap(backup -> backup.error().stream()).findFirst().orElseThrow()));
+                            + ToolException.reword(unread.get(0).replace(StoredManifests.NOT_RETURNED, "")));
         }
         List<Row> checked = rows.stream()
                 .filter(row -> !row.signature().equals(NOT_CHECKED))

@@ -46,7 +46,7 @@ final class Reading {
         this.parts = parts;
     }
 
-    private record Finding(BackupPart part, String state, String reason) {}
+    private record Finding(BackupPart part, String state, String reason, Optional<StoreException> failure) {}
 
     /** Reads several shards at once, with a progress bar on a terminal. */
     void inParallel(PartReceiver receiver, Invocation invocation) throws IOException {
@@ -114,7 +114,8 @@ final class Reading {
                     ExitCode.STORE,
                     Sentences.join(
                             "The store has not returned " + unread.size() + ofAll + ", which may be intact",
-                            unread.get(0).reason()));
+                            unread.get(0).reason()),
+                    unread.get(0).failure().orElse(null));
         }
     }
 
@@ -154,7 +155,7 @@ final class Reading {
         @Override
         public void ended(BackupPart part, Optional<DamagedFile> damage) throws IOException {
             damage.ifPresent(file -> findings.put(
-                    part.file().name(), new Finding(part, file.state().label(), file.reason())));
+                    part.file().name(), new Finding(part, file.state().label(), file.reason(), Optional.empty())));
             receiver.ended(part, damage);
         }
 
@@ -164,7 +165,7 @@ final class Reading {
             if (repository.stat(new BackupNames(backup.id()).manifest()).isEmpty()) {
                 throw failure;
             }
-            findings.put(part.file().name(), new Finding(part, UNREAD, ToolException.describe(failure)));
+            findings.put(part.file().name(), new Finding(part, UNREAD, ToolException.describe(failure), Optional.of(failure)));
         }
     }
 }

@@ -58,7 +58,7 @@ final class StoppedNode implements AutoCloseable {
                     steps);
         } catch (IOException e) {
             throw new ToolException(
-                    ExitCode.USAGE, String.valueOf(e.getMessage()).replaceFirst("^(directory|root): ", "--to: "), e);
+                    ExitCode.USAGE, Sentences.join("The directory in --to cannot be used", reword(String.valueOf(e.getMessage()))), e);
         }
     }
 
@@ -150,7 +150,8 @@ final class StoppedNode implements AutoCloseable {
     private static String reword(String obstacle) {
         return obstacle.replace("Start the node in another directory", "Run the tool in another directory")
                 .replace("; until then, restore the table under another name", "")
-                .replace("(expected: another name)", "(expected: a data directory without that entry)")
+                .replace("Restore the table under another name, with rename in the request", "Move that entry out of the data directory")
+                .replace(", or use another name", "")
                 .replace(
                         "Stop the node, move the files of the engine into a new directory within the present one,"
                                 + " and start the node with that directory",

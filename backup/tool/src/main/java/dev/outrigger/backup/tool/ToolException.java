@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.s3.MalformedAwsSettingsException;
@@ -8,12 +9,16 @@ import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a command with an exit code, and a message that has cause and remedy. Unchecked, so that it passes through the library's readers. */
 final class ToolException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
+
+    /** As a word of its own, and not within a host name or a path. */
+    private static final Pattern SETTING = Pattern.compile("(?<= )s3-(endpoint|region)(?=[,.]?( |$))");
 
     private final ExitCode code;
 
@@ -68,18 +73,19 @@ final class ToolException extends RuntimeException {
 
     /** The stores speak of a node, its settings and its log. The tool has options instead. */
     static String reword(String message) {
-        return message.replace(
-                        "some in the settings, or where the AWS SDK looks for them",
-                        "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with a profile that has keys, a role or single sign-on")
-                .replace("in s3-region", "in --s3-region or AWS_REGION, or for restore in OUTRIGGER_S3_REGION")
-                .replace(
-                        "that listens at its address",
-                        "that listens at the address in --s3-endpoint, AWS_ENDPOINT_URL or the profile,"
-                                + " or for restore in OUTRIGGER_S3_ENDPOINT")
-                .replace("one within the time limits of S3Settings", "a store that answers")
-                .replace("this node may read and write", "this user may read")
-                .replace("this node", "this machine")
-                .replace("the log has", "--verbose has");
+        String text = message.replace(StoredManifests.NOT_RETURNED, "The store has not returned the manifest. ")
+                .replace(", the AWS profile or S3Settings.credentials", " or the AWS profile")
+                .replace(" and the other s3- settings", " and s3-region")
+                .replace("s3-kms-key, or the bucket's default key,", "which the backup is encrypted")
+                .replace("The log has", "The option --verbose shows");
+        text = SETTING.matcher(text).replaceAll("--$0");
+        if (text.contains("--s3-endpoint")) {
+            text += " Without --s3-endpoint, the address comes from AWS_ENDPOINT_URL or the profile,"
+                    + " or for restore from OUTRIGGER_S3_ENDPOINT.";
+        } else if (text.contains("--s3-region")) {
+            text += " Without --s3-region, it comes from AWS_REGION or the profile, or for restore from OUTRIGGER_S3_REGION.";
+        }
+        return text;
     }
 
     /** Returns cause and remedy. The tool has no log, so for an unknown cause it says what a node would log. */

@@ -325,7 +325,7 @@ class BackupGuidesTest {
             AdminClient client = sidecar.client();
             HttpResponse<String> refused = client.send("POST", "/api/v1/restore", request("old", ""));
             assertThat(refused.statusCode()).isEqualTo(422);
-            assertThat(refused.body()).contains("the manifest's signature is wrong");
+            assertThat(refused.body()).contains("does not fit this node's key");
             backUp(client, "a", rule);
             backUp(client, "b", rule);
             assertThat(afterCleanup(client))
