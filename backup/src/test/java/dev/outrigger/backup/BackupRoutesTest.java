@@ -9,6 +9,7 @@ import static dev.outrigger.backup.TestNode.problem;
 import static dev.outrigger.backup.TestNode.responseText;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -138,7 +139,7 @@ class BackupRoutesTest {
 
         assertThat(response)
                 .isEqualTo("500 {\"backup_id\":\"b1\",\"job_id\":\"" + jobIdOf(response) + "\",\"tables\":["
-                        + "{\"name\":\"users\",\"status\":\"failed\",\"error\":\"the table could not be read; the log has more\"}],"
+                        + "{\"name\":\"users\",\"status\":\"failed\",\"error\":\"Cannot take or read the snapshot of table users. " + TableException.SEE_LOG + "\"}],"
                         + "\"status\":\"failed\"}");
         assertThat(node.stored("b1").namesWithoutTombstone()).isEmpty();
         node.tables.setListener(StepListener.NONE);
@@ -328,7 +329,7 @@ class BackupRoutesTest {
         assertThat(awaitResponse(second))
                 .isEqualTo(problem(
                         409,
-                        "backup_id: 'b1' (expected: one that is not there; it is a backup of 2026-11-21T12:00:00Z)"));
+                        "The id 'b1' belongs to a backup of 2026-11-21T12:00:00Z. Choose another backup_id."));
     }
 
     @Test
@@ -450,7 +451,7 @@ class BackupRoutesTest {
         });
         assertThat(awaitResponse(submit(backupRequest("b1"))))
                 .startsWith("500 ")
-                .contains("\"error\":\"the table could not be read; the log has more\"")
+                .contains("\"error\":\"Cannot take or read the snapshot of table users. " + TableException.SEE_LOG + "\"")
                 .doesNotContain("canary");
     }
 }

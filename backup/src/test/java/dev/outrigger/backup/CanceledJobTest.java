@@ -76,7 +76,7 @@ class CanceledJobTest {
         node.await(job, "canceled");
         node.post("/jobs/" + job + "/retry", "");
         assertThat(node.await(job, "failed").string("last_error"))
-                .endsWith("it is a backup that was aborted; request a new one instead of trying its job again)");
+                .endsWith("belongs to a backup that was aborted. Request a new backup instead of trying its job again.");
     }
 
     @Test

@@ -42,7 +42,7 @@ class CheckpointJobTest {
         });
 
         assertThat(post("/backup", ""))
-                .contains("partial", "The checkpoint action has failed")
+                .contains("partial", "The application's checkpoint action has failed")
                 .doesNotContain("secret");
         assertThat(closings).hasValue(0);
         awaitState(post("/restore", ",\"restore_mode\":\"overwrite\",\"table_names\":[\"users\"]"), "completed");

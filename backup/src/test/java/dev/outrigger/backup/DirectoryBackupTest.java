@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
@@ -174,8 +175,8 @@ class DirectoryBackupTest {
         assertThat(warningsOf(backup))
                 .singleElement()
                 .asString()
-                .startsWith("table orders needed a second snapshot, which copies all files"
-                        + " except unchanged immutable ones: file: '1.db' was changed");
+                .startsWith("Table orders needed a second snapshot, which copies all files"
+                        + " except unchanged immutable ones. The file '1.db' was changed");
         assertThat(TestFiles.list(root).stream().filter(file -> file.toString().endsWith(".tar.zst")))
                 .hasSize(3);
         for (String table : List.of("accounts", "orders", "users")) {
@@ -237,9 +238,9 @@ class DirectoryBackupTest {
 
         assertThat(tablesOf(backUp("b1")))
                 .containsExactly(
-                        "buggy failed: the host could not close, read or open the table; the log has more",
-                        "odd failed: file: 'latest' is a link, a socket or a device (expected: a regular file, or one that"
-                                + " excluded names)",
+                        "buggy failed: The table could not be closed, read or opened for its snapshot. " + TableException.SEE_LOG,
+                        "odd failed: The file 'latest' is a link, a socket or a device, which backups cannot store."
+                + " Move it out of the table, or replace a link by its target. " + TableException.EXCLUDE,
                         "orders completed",
                         "users completed");
         restore("b1");
@@ -249,12 +250,12 @@ class DirectoryBackupTest {
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @CsvSource({
-        "odd/a\\tb, 'a?b', no control character",
-        "odd/a\\\\b, 'a\\b', no backslash",
+        "odd/a\\tb, 'a?b', a control character",
+        "odd/a\\\\b, 'a\\b', has a backslash",
         "odd/a\\377, 'a', LC_ALL=C.UTF-8",
-        "odd/__outrigger_checksums__.json, __outrigger_checksums__.json, rename the file",
+        "odd/__outrigger_checksums__.json, __outrigger_checksums__.json, Rename the file",
         "odd\\377/a, 'odd', LC_ALL=C.UTF-8",
-        "odd%0100d/a, odd0000, at most 96 bytes"
+        "odd%0100d/a, odd0000, at most 96 characters"
     })
     void aNameThatCannotBeStoredFailsOnlyItsTable(String format, String name, String remedy) throws Exception {
         String script = "f=$(printf \"$0\" 0); mkdir -p \"${f%/*}\"; echo 1 > \"$f\"";
@@ -359,7 +360,7 @@ class DirectoryBackupTest {
         assertThat(prove("b1").object("result").longValue("compared_shards")).isOne();
         assertThat(post("/restore", "b1", ",\"rename\":{\"orders\":\"backups\"},\"table_names\":[\"orders\"]"))
                 .startsWith("409")
-                .contains("'backups' is no table: it holds backups");
+                .contains("'backups' in the data directory, which is no table: it holds backups");
     }
 
     @Test
@@ -386,9 +387,10 @@ class DirectoryBackupTest {
         assertThat(tablesOf(backup)).containsExactly("orders completed");
         assertThat(warningsOf(backup))
                 .containsExactly(
-                        "left out 'logs': the setting tables leaves it out",
-                        "left out 'orders.id': only directories are tables; move a file into one to back it up",
-                        "excluded from table orders: 'LOCK'");
+                        "The backup leaves out 'logs' in the data directory: the setting tables leaves it out.",
+                        "The backup leaves out 'orders.id' in the data directory: only directories are tables;"
+                + " move a file into one to back it up.",
+                        "As the application asks with excluded(), the backup of table orders leaves out 'LOCK'.");
         JsonObject job = json(send(Method.GET, "/jobs/" + backup.string("job_id"), ""));
         assertThat(warningsOf(job.object("result"))).isEqualTo(warningsOf(backup));
     }
@@ -455,7 +457,7 @@ class DirectoryBackupTest {
         start(settings().excluded("keys"::equals));
         backUp("b1");
         Files.createSymbolicLink(data.resolve("orders/latest"), directory);
-        String warning = "replacing table orders removes what backups leave out: 'keys', 'latest'";
+        String warning = "Replacing table orders removes what backups leave out: 'keys', 'latest'.";
         String overwrite = ",\"restore_mode\":\"overwrite\"";
 
         assertThat(warningsOf(json(post("/restore?dry_run=files", "b1", overwrite))))
@@ -515,7 +517,7 @@ class DirectoryBackupTest {
         beforeTransfer = () -> overwrite("orders", "a file");
 
         assertThat(restore("b1").string("state")).isEqualTo("failed");
-        assertThat(send(Method.GET, "/jobs?type=restore", "")).contains("would replace a file that is no table");
+        assertThat(send(Method.GET, "/jobs?type=restore", "")).contains("which is no table: it is a file");
     }
 
     @Test

@@ -33,8 +33,8 @@ class ForgottenRecipientsTest {
 
     private static final String MANIFEST =
             new BackupNames(new BackupId("b1")).manifest().value();
-    private static final String NEWEST = "the newest backup of this writer, b1, is encrypted";
-    private static final String NOTED = "may replace the writer of the encrypted backup b1 at " + TEST_LOCATION;
+    private static final String NEWEST = "the newest backup of this node or cluster, b1, is encrypted";
+    private static final String NOTED = "may replace the one that made the encrypted backup b1 at " + TEST_LOCATION;
     private static final String ELSEWHERE = "{\"backup_id\":\"b2\",\"location\":\"s3://bucket/other\"}";
 
     @TempDir
@@ -70,9 +70,9 @@ class ForgottenRecipientsTest {
                 .isEqualTo(
                         TestNode.problem(
                                 409,
-                                "recipients: none (expected: some, since " + NEWEST
-                                        + "). Start this node with its backup-recipients-file, which is recipientsFile() or encryptTo() in code."
-                                        + " To back up without encryption, set backup-allow-clear, which is allowClear() in code"));
+                                "The backup is refused, because this node has no public keys (recipients) to encrypt it, although " + NEWEST + ". Start this node with its backup-recipients-file, which is recipientsFile() or"
+                + " encryptTo() in code. Only if everybody who can read the location may read the data, set"
+                + " backup-allow-clear, which is allowClear() in code."));
         assertThat(node.stored("b2").names()).noneMatch(name -> name.contains("-b2") || name.startsWith("b2"));
     }
 
@@ -120,7 +120,7 @@ class ForgottenRecipientsTest {
         String job = waitingBackup(ELSEWHERE);
         restart(ForgottenRecipientsTest::forgetful);
 
-        assertThat(errorAtTheEnd(job)).contains("this backup was begun with some");
+        assertThat(errorAtTheEnd(job)).contains("this backup was begun with encryption");
         assertThat(store.list("shard", "", 10)).isEmpty();
     }
 

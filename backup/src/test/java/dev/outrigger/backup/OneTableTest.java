@@ -81,7 +81,7 @@ class OneTableTest {
         assertThat(actions).containsExactly("close data", "open data");
         assertThat(post("/restore", "b1", OVERWRITE + ",\"rename\":{\"data\":\"other\"}"))
                 .startsWith("409")
-                .contains("the only table");
+                .contains("has only the table 'data'");
         assertThat(post("/backup", "b2", ",\"table_names\":[\"other\"]")).startsWith("4");
         assertThat(sibling).hasContent("theirs");
         assertThat(directory.resolve("lib").toFile().list())

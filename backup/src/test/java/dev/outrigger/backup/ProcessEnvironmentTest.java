@@ -161,7 +161,7 @@ class ProcessEnvironmentTest {
     @Test
     void aNativeLibraryThatCannotBeLoadedIsAnErrorOfOpen() {
         assertThat(node(List.of(), List.of("-DZstdNativePath=" + directory.resolve("none.so")), directory.toString()))
-                .contains("open: com.github.luben:zstd-jni: its native library cannot be loaded");
+                .contains("open: Cannot load the native library of com.github.luben:zstd-jni");
     }
 
     /** The C library translates its messages if its translations are installed, and Java passes them on. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -145,7 +146,8 @@ class RestoreRehearsalTest {
             }
         });
         assertThat(awaitFailure(prove("b1")))
-                .isEqualTo("table users: shard 0 does not have the content that was backed up");
+                .startsWith("Table users has failed the test restore."
+                + " The files of shard 0 are intact, but the application finds other content in them than at the backup.");
         assertThat(backup("b1").optionalString("proven_by")).isEmpty();
     }
 
@@ -167,7 +169,7 @@ class RestoreRehearsalTest {
             }
         });
         assertThat(awaitFailure(prove("b1")))
-                .isEqualTo("table users: it could not be restored beside the live tables; the log has more");
+                .isEqualTo("Table users has failed the test restore. It could not be written or opened beside the live tables. " + TableException.SEE_LOG);
     }
 
     @Test
@@ -175,7 +177,8 @@ class RestoreRehearsalTest {
         node.backUp("b1");
         node.tables.usableBytes(100);
         assertThat(node.post("/backups/b1/prove", LOCATION))
-                .startsWith("507 {\"error\":\"table orders: 100 bytes of space here (expected: >= ");
+                .startsWith("507 {\"error\":\"There is too little space for a test restore of table orders")
+                .contains("has 100 free");
         assertThat(node.jobs("prove")).isEmpty();
         assertThat(node.tables.staged()).isEmpty();
     }
@@ -190,7 +193,8 @@ class RestoreRehearsalTest {
             return !node.jobs("prove").isEmpty();
         });
         assertThat(awaitFailure(node.jobs("prove").get(0).string("id")))
-                .startsWith("table users: 100 bytes of space here (expected: >= ");
+                .startsWith("There is too little space for a test restore of table users")
+                .contains("has 100 free");
     }
 
     @Test
@@ -208,7 +212,9 @@ class RestoreRehearsalTest {
         node.store().delete(new ObjectName("shard-0-users-b1.tar.zst"));
         assertThat(awaitFailure(prove("b1")))
                 .isEqualTo(
-                        "table users: the backup is damaged, so use another one: file: shard-0-users-b1.tar.zst is missing");
+                        "Table users has failed the test restore."
+                + " The file shard-0-users-b1.tar.zst of backup b1 is missing."
+                + " Restore another backup, or put an intact copy of the file at the location and try again.");
         assertThat(backup("b1").string("status")).isEqualTo("damaged");
     }
 

@@ -134,7 +134,9 @@ class RestoreRoutesTest {
                 .isEqualTo(
                         problem(
                                 409,
-                                "table: 'orders' (expected: one that does not exist, or restore_mode overwrite to replace it)"));
+                                "Table 'orders' exists already, so it was not restored."
+                + " To keep it, give the restored one another name with rename, or set restore_mode to"
+                + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite."));
         assertThat(post(backupRequest("b1", "\"restore_mode\":\"fail_if_exists\"")))
                 .startsWith("409 ");
         assertThat(post(backupRequest("b1", "\"restore_mode\":\"FAIL\"")))
@@ -163,7 +165,7 @@ class RestoreRoutesTest {
     void aMisspeltNameInRenameIsRejected() {
         String overwrite = "\"restore_mode\":\"overwrite\",";
         assertThat(post(backupRequest("b1", overwrite + "\"rename\":{\"user\":\"users2\"}")))
-                .isEqualTo(problem(400, "rename: 'user' (expected: a table that is to be brought back)"));
+                .isEqualTo(problem(400, "rename: 'user' (expected: a table of the backup that this request restores)"));
         assertThat(post(backupRequest("b1", overwrite + "\"rename\":{\"users\":\"orders\"}")))
                 .isEqualTo(problem(400, "rename: two tables to 'orders' (expected: a name of its own for each)"));
         assertThat(post(backupRequest("b1", "\"rename\":{\"users\":7}"))).startsWith("400 {\"error\":\"users: ");
@@ -276,7 +278,7 @@ class RestoreRoutesTest {
                 .isEqualTo(
                         problem(
                                 409,
-                                "table: 'orders' (expected: one that is not being restored). Wait for that restore, or cancel its job"));
+                                "Another restore of table 'orders' is still running. Wait for that restore, or cancel its job."));
         release.countDown();
         node.await(jobIdOf(first), "completed");
     }

@@ -263,7 +263,7 @@ class DirectoryTablesTest {
                 .start();
         assertThat(shell.waitFor()).isZero();
         assertThatThrownBy(() -> tables.snapshot(ORDERS))
-                .hasMessageContaining("has a name that this process cannot read");
+                .hasMessageContaining("is not valid in the locale of this process");
         assertThat(host.leftovers()).isEmpty();
     }
 
@@ -298,7 +298,7 @@ class DirectoryTablesTest {
         TableName lost = new TableName("lost+found");
         host.write("lost+found/#12", "found");
         assertThatThrownBy(() -> tables.commit(stage(tables, "r1", lost, true, NEW)))
-                .hasMessageContaining("'lost+found' is no table: it belongs to the file system");
+                .hasMessageContaining("'lost+found' in the data directory, which is no table: it belongs to the file system");
         assertThat(host.contents(lost)).containsOnlyKeys("#12");
     }
 

@@ -85,7 +85,7 @@ class HangingCheckpointTest {
         assertThatThrownBy(() -> passTimeUntilDone(backup)).hasMessageContaining("nor added to its copy within 600 s");
         assertThat(bytesOfCopies()).isZero();
         for (int later = 0; later < 3; later++) {
-            assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("of an earlier backup has not returned");
+            assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("still writing the checkpoint of an earlier backup");
         }
         assertThat(engine.calls).hasValue(1);
         assertThat(engine.host.leftovers()).hasSize(1);
@@ -187,7 +187,7 @@ class HangingCheckpointTest {
             return true;
         });
 
-        assertThatThrownBy(backup::get).hasMessageContaining("was closed during the checkpoint");
+        assertThatThrownBy(backup::get).hasMessageContaining("has closed its DirectoryTables during the checkpoint");
         released.countDown();
         closing.get();
         await().until(() -> CheckpointHost.threads().isEmpty());
@@ -199,7 +199,7 @@ class HangingCheckpointTest {
         DirectoryTables tables = engine.open(engine::link);
         tables.close();
 
-        assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("DirectoryTables is closed");
+        assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("has closed its DirectoryTables, as it does");
         assertThat(engine.calls).hasValue(0);
     }
 
@@ -238,7 +238,7 @@ class HangingCheckpointTest {
             try (DirectoryTables tables = host.builder()
                     .checkpoint((table, copy) -> written.complete(writeSlowly(copy, small)))
                     .open()) {
-                assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("stay free for the host");
+                assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("stay free for the application");
                 await().until(written::isDone);
             }
             assertThat(host.leftovers()).isEmpty();
@@ -270,7 +270,7 @@ class HangingCheckpointTest {
         backUp(tables);
         engine.freeBytes.set(100_000);
 
-        assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("at least 60000 bytes, and the volume has 50000");
+        assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("at least 60000 bytes, and the volume of the data directory has 50000");
         assertThat(engine.calls).hasValue(1);
 
         engine.host.write("orders/rows", "x".repeat(30_000));

@@ -214,7 +214,7 @@ class KilledExchangeTest {
         host.write("orders/1.log", "created too early");
         assertThatThrownBy(() -> host.start(step -> {}))
                 .isInstanceOf(FileAlreadyExistsException.class)
-                .hasMessageContaining("both exist after an interrupted restore");
+                .hasMessageContaining("a new table has appeared at the first");
         assertThat(host.contents(ORDERS)).containsValue("created too early");
         assertThat(host.root.resolve(".outrigger/restores/r1.orders/replaced/1.log"))
                 .hasContent("old");

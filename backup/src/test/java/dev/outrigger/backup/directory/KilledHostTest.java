@@ -58,7 +58,7 @@ class KilledHostTest {
             assertThatIOException()
                     .as("the tables of a running process")
                     .isThrownBy(() -> host.builder().open())
-                    .withMessage("root: another process uses " + host.root + " (expected: one that has ended)");
+                    .withMessageStartingWith("Another process uses the data directory " + host.root + ": a node, or the backup tool");
             assertThat(process.waitFor(delay.toMillis(), TimeUnit.MILLISECONDS))
                     .as(Files.readString(output))
                     .isFalse();

@@ -78,7 +78,7 @@ class SingleDirectoryTest {
         Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
         Path unmounted = Files.createSymbolicLink(directory.resolve("link"), Path.of("volume/engine"));
 
-        assertThatThrownBy(oneTable(file)::open).hasMessageContaining("expected: a directory");
+        assertThatThrownBy(oneTable(file)::open).hasMessageContaining("is a file. Give the path of a directory");
         assertThatThrownBy(oneTable(loop)::open).hasMessageContaining("a loop");
         assertThatThrownBy(oneTable(unmounted)::open).hasMessageContaining("its volume is mounted");
         assertThatThrownBy(() -> oneTable(directory).tables(name -> true)).hasMessageContaining("excluded");

@@ -49,11 +49,11 @@ class UnprivilegedHostTest {
         giveAway("777", "tmp/theirs", "tmp/.taken.outrigger", "all-sticky/a");
         Map<String, String> expected = Map.of(
                 "lib/engine", "read \\[rows].*may not change its parent directory.*a new directory.*",
-                "lib/missing", ".*lib/missing is a directory that the user of this process owns.*",
+                "lib/missing", ".*lib/missing. That must be a directory that the user of this process owns.*",
                 "tmp/mine", "read \\[rows] restored",
                 "tmp/theirs", "read \\[rows].*sticky bit.*owner.*",
-                "tmp/taken", ".*taken.outrigger is a directory that the user of this process owns.*",
-                "tmp/busy", ".*another process uses.*",
+                "tmp/taken", ".*taken.outrigger. That must be a directory that the user of this process owns.*",
+                "tmp/busy", ".*Another process uses.*",
                 "cwd", "read \\[rows].*working directory.*",
                 "all-sticky", "read \\[rows].*sticky bit.*",
                 "all-closed", "read \\[rows].*may not write to 'a'.*",

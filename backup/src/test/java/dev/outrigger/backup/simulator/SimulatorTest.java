@@ -132,9 +132,9 @@ class SimulatorTest {
                 "  1 | continues with other recipients",
                 "  4 | The members encrypt to different keys",
                 " 13 | cannot be read: bad sector",
-                " 66 | since member n2 has some",
-                "  3 | since the newest backup of this writer",
-                " 96 | since this node may replace the writer",
+                " 66 | although member n2 has some",
+                "  3 | although the newest backup of this node or cluster",
+                " 96 | although this node may replace the one that made",
                 "  3 | This node cannot restore or test it",
                 " 26 | it has the earlier content"
             })

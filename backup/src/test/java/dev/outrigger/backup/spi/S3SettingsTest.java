@@ -26,7 +26,7 @@ class S3SettingsTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> S3Settings.builder().endpoint(URI.create(endpoint)))
                 .withMessage(
-                        "endpoint: not usable (expected: http://host:port or https://host:port, with or without a path)");
+                        "endpoint: not usable (expected: http://host:port or https://host:port, with or without a path, and without credentials, '?' or '#')");
     }
 
     @Test

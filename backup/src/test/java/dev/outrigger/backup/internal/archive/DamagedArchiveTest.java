@@ -100,7 +100,7 @@ class DamagedArchiveTest {
             assertThatThrownBy(() -> new TestArchive(archive.bytes(), wrong).verify())
                     .as("%s", wrong)
                     .isInstanceOf(CorruptArchiveException.class)
-                    .hasMessageContaining("expected: ");
+                    .hasMessageStartingWith("the archive ");
         }
     }
 

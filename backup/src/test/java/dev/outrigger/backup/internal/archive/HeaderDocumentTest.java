@@ -26,10 +26,10 @@ class HeaderDocumentTest {
 
     @Test
     void aMalformedFileIsRefused() {
-        assertRefused("\"b/c\"", "\"../c\"", "path: '../c' (expected: names with / between them");
+        assertRefused("\"b/c\"", "\"../c\"", "the path '../c' has a part that is empty, '.' or '..'");
         assertRefused("\"bytes\":0", "\"length\":0", "bytes: missing");
         assertRefused("\"files\":[", "\"files\":[7,", "files: holds a number");
-        assertRefused("\"files\":", "\"others\":", "files: missing");
+        assertRefused("\"files\":", "\"others\":", "the list of files is missing");
     }
 
     @Test
@@ -39,7 +39,7 @@ class HeaderDocumentTest {
 
         assertThatThrownBy(() -> HeaderDocument.decode(later.getBytes(UTF_8)))
                 .isInstanceOf(CorruptArchiveException.class)
-                .hasMessageContaining("format_version: 3 (expected: <= 2)");
+                .hasMessageContaining("format_version 3, which only a later version can read");
     }
 
     private static String text() {

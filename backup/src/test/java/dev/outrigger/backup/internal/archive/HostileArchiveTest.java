@@ -78,7 +78,7 @@ class HostileArchiveTest {
                 "__Outrigger_checksums__.json"
             })
     void aNameThatLeadsElsewhereIsRefusedInTheList(String name) throws Exception {
-        assertRejected(new TarBuilder().list(name, ""), "__outrigger_metadata__.json: path: ");
+        assertRejected(new TarBuilder().list(name, ""), "__outrigger_metadata__.json of the archive cannot be used: the path ");
     }
 
     @ParameterizedTest
@@ -100,7 +100,7 @@ class HostileArchiveTest {
     void aNameThatLeadsElsewhereIsRefusedInTheTar(String name) throws Exception {
         TarBuilder tar = new TarBuilder().list("a", "harm").block(name, '0', "harm".getBytes(UTF_8));
 
-        assertRejected(tar, "path: ");
+        assertRejected(tar, "the path ");
     }
 
     @Test
@@ -110,14 +110,14 @@ class HostileArchiveTest {
         TarBuilder.put(prefixed, 345, "/etc");
 
         assertRejected(
-                new TarBuilder().list("a", "harm").pax("path", "/a").block("a", '0', harm), "tar: an absolute name");
+                new TarBuilder().list("a", "harm").pax("path", "/a").block("a", '0', harm), "the archive has an absolute name");
         assertRejected(
                 new TarBuilder()
                         .list("a", "harm")
                         .block("L", 'L', "/a\0".getBytes(UTF_8))
                         .block("a", '0', harm),
-                "tar: an absolute name");
-        assertRejected(new TarBuilder().list("etc/bystander", "").bytes(TarBuilder.withChecksum(prefixed)), "path: ");
+                "the archive has an absolute name");
+        assertRejected(new TarBuilder().list("etc/bystander", "").bytes(TarBuilder.withChecksum(prefixed)), "the path ");
     }
 
     @Test
@@ -125,13 +125,13 @@ class HostileArchiveTest {
         byte[] harm = "harm".getBytes(UTF_8);
 
         assertRejected(
-                new TarBuilder().list("a", "harm").pax("path", "../bystander").block("a", '0', harm), "path: ");
+                new TarBuilder().list("a", "harm").pax("path", "../bystander").block("a", '0', harm), "the path ");
         assertRejected(
                 new TarBuilder()
                         .list("a", "harm")
                         .block("L", 'L', "../bystander\0".getBytes(UTF_8))
                         .block("a", '0', harm),
-                "path: ");
+                "the path ");
         assertRejected(new TarBuilder().list("a", "harm").pax("path", "a\0b").block("a", '0', harm), "");
     }
 
@@ -153,27 +153,27 @@ class HostileArchiveTest {
                 .build()
                 .verify();
         assertThat(longest).hasSize(4096);
-        assertRejected(new TarBuilder().list("x".repeat(256), ""), "<= 255 bytes");
-        assertRejected(new TarBuilder().list("é".repeat(128), ""), "<= 255 bytes");
-        assertRejected(new TarBuilder().list(longest + "z", ""), "<= 4096 bytes");
+        assertRejected(new TarBuilder().list("x".repeat(256), ""), "a part longer than 255 bytes");
+        assertRejected(new TarBuilder().list("é".repeat(128), ""), "a part longer than 255 bytes");
+        assertRejected(new TarBuilder().list(longest + "z", ""), "is longer than 4096 bytes");
     }
 
     @Test
     void aDuplicateFileIsRefused() throws Exception {
         assertRejected(
-                new TarBuilder().file("a", "1").block("a", '0', bytes("2")), "file: 'a' is there twice, or not listed");
-        assertRejected(new TarBuilder().list("a", "1").list("a", "1"), "path: 'a'");
+                new TarBuilder().file("a", "1").block("a", '0', bytes("2")), "the file 'a' twice, or does not list it");
+        assertRejected(new TarBuilder().list("a", "1").list("a", "1"), "the path 'a'");
     }
 
     @Test
     void aNameThatIsBothAFileAndADirectoryIsRefused() throws Exception {
-        assertRejected(new TarBuilder().file("a", "1").file("a/b", "2"), "path: 'a/b'");
-        assertRejected(new TarBuilder().file("a", "1").file("a-b", "2").file("a/b", "3"), "path: 'a/b'");
+        assertRejected(new TarBuilder().file("a", "1").file("a/b", "2"), "the path 'a/b'");
+        assertRejected(new TarBuilder().file("a", "1").file("a-b", "2").file("a/b", "3"), "the path 'a/b'");
     }
 
     @Test
     void aListThatIsNotSortedIsRefused() throws Exception {
-        assertRejected(new TarBuilder().file("b", "1").file("a", "2"), "path: 'a' (expected: sorted paths");
+        assertRejected(new TarBuilder().file("b", "1").file("a", "2"), "the path 'a' is there twice, out of order");
     }
 
     @Test
@@ -197,20 +197,20 @@ class HostileArchiveTest {
         byte[] link = TarBuilder.header("a", type, 0);
         TarBuilder.put(link, 157, "../bystander");
 
-        assertRejected(new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(link)), "tar: a link");
+        assertRejected(new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(link)), "the archive has a link");
     }
 
     @Test
     void aLinkInAPaxHeaderIsRefused() throws Exception {
         assertRejected(
                 new TarBuilder().list("a", "1").pax("linkpath", "../bystander").block("a", '0', bytes("1")),
-                "tar: a link");
+                "the archive has a link");
     }
 
     @ParameterizedTest
     @ValueSource(chars = {'3', '4', '6', '7', 'S', 'g', 'X', 'D', 'M', 'V', 'N', 'A'})
     void whatIsNoFileIsRefused(char type) throws Exception {
-        assertRejected(new TarBuilder().list("a", "").block("a", type, new byte[0]), "tar: a");
+        assertRejected(new TarBuilder().list("a", "").block("a", type, new byte[0]), "the archive has a");
     }
 
     @Test
@@ -219,19 +219,19 @@ class HostileArchiveTest {
         TarBuilder.put(old, 386, "00000000000\00000000001000\0");
         TarBuilder.put(old, 483, "77777777777\0");
 
-        assertRejected(new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(old)), "tar: a sparse file");
+        assertRejected(new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(old)), "the archive has a sparse file");
         assertRejected(
                 new TarBuilder()
                         .list("a", "")
                         .pax("GNU.sparse.major", "1", "GNU.sparse.minor", "0", "GNU.sparse.realsize", "8589934592")
                         .block("a", '0', new byte[0]),
-                "tar: a sparse file");
+                "the archive has a sparse file");
         assertRejected(
                 new TarBuilder()
                         .list("a", "")
                         .pax("GNU.sparse.map", "0,1,8589934592,1")
                         .block("a", '0', new byte[0]),
-                "tar: a sparse file");
+                "the archive has a sparse file");
     }
 
     @Test
@@ -240,10 +240,10 @@ class HostileArchiveTest {
 
         new TarBuilder().block("d/", '5', none).file("d/a", "1").build().extract(destination);
         assertThat(destination.resolve("d/a")).hasContent("1");
-        assertRejected(new TarBuilder().block("e/", '5', none).file("d/a", "1"), "directory: 'e'");
+        assertRejected(new TarBuilder().block("e/", '5', none).file("d/a", "1"), "the archive has the directory 'e'");
         assertRejected(
-                new TarBuilder().block("d/", '5', none).block("d", '5', none).file("d/a", "1"), "directory: 'd'");
-        assertRejected(new TarBuilder().block("../", '5', none).file("d/a", "1"), "path: '..'");
+                new TarBuilder().block("d/", '5', none).block("d", '5', none).file("d/a", "1"), "the archive has the directory 'd'");
+        assertRejected(new TarBuilder().block("../", '5', none).file("d/a", "1"), "the path '..'");
         assertRejected(
                 new TarBuilder()
                         .bytes(TarBuilder.header("d/", '5', 512))
@@ -257,7 +257,7 @@ class HostileArchiveTest {
     void aHeaderOfMoreThanOneMebibyteIsRefusedBeforeItIsRead(char type) throws Exception {
         TarBuilder tar = new TarBuilder().list("a", "").bytes(TarBuilder.header("x", type, 1 << 30));
 
-        assertRejected(tar, "tar: a header of 1073741824 bytes (expected: <= 1048576)");
+        assertRejected(tar, "a tar header of 1073741824 bytes, more than the limit of 1048576");
     }
 
     @Test
@@ -267,7 +267,7 @@ class HostileArchiveTest {
         binary[124] = (byte) 0x80;
 
         assertRejected(
-                new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(binary)), "tar: a malformed number");
+                new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(binary)), "the archive has a malformed number");
     }
 
     @Test
@@ -277,7 +277,7 @@ class HostileArchiveTest {
             tar.pax("comment", "x");
         }
 
-        assertRejected(tar.block("a", '0', new byte[0]), "tar: several headers for one entry");
+        assertRejected(tar.block("a", '0', new byte[0]), "the archive has several headers for one entry");
     }
 
     @ParameterizedTest
@@ -296,14 +296,14 @@ class HostileArchiveTest {
     void aMalformedPaxHeaderIsRefused(String records) throws Exception {
         assertRejected(
                 new TarBuilder().list("a", "").block("x", 'x', bytes(records)).block("a", '0', new byte[0]),
-                "tar: a malformed PAX header");
+                "the archive has a malformed PAX header");
     }
 
     @Test
     void aPaxHeaderThatContradictsItselfIsRefused() throws Exception {
         assertRejected(
                 new TarBuilder().list("a", "").pax("path", "a", "path", "b").block("a", '0', new byte[0]),
-                "tar: a PAX header that says a thing twice");
+                "the archive has a PAX header that says a thing twice");
         assertRejected(new TarBuilder().list("a", "").pax("size", "-1").block("a", '0', new byte[0]), "");
         assertRejected(new TarBuilder().list("a", "").pax("size", "many").block("a", '0', new byte[0]), "");
     }
@@ -315,28 +315,28 @@ class HostileArchiveTest {
                         .list("a", "1")
                         .pax("size", "9223372036854775807")
                         .block("a", '0', bytes("1")),
-                "file: 'a' has 9223372036854775807 bytes (expected: 1)");
+                "the file 'a' in the archive has 9223372036854775807 bytes instead of 1");
     }
 
     @Test
     void moreEntriesThanExpectedAreRefused() throws Exception {
-        assertRejected(new TarBuilder().file("a", "1").file("b", "2").expectedFiles(1), "entries: 2 (expected: 1)");
-        assertRejected(new TarBuilder().file("a", "1").expectedFiles(2), "entries: 1 (expected: 2)");
+        assertRejected(new TarBuilder().file("a", "1").file("b", "2").expectedFiles(1), "lists 2 files instead of 1");
+        assertRejected(new TarBuilder().file("a", "1").expectedFiles(2), "lists 1 files instead of 2");
         assertRejected(
-                new TarBuilder().file("a", "1").block("b", '0', bytes("2")), "file: 'b' is there twice, or not listed");
+                new TarBuilder().file("a", "1").block("b", '0', bytes("2")), "the file 'b' twice, or does not list it");
     }
 
     @Test
     void aListThatDisagreesWithTheEntriesIsRefused() throws Exception {
-        assertRejected(new TarBuilder().file("a", "1").list("b", "2"), "file: 'b' is missing");
+        assertRejected(new TarBuilder().file("a", "1").list("b", "2"), "lacks the file 'b'");
         assertRejected(
-                new TarBuilder().list("a", "12").block("a", '0', bytes("1")), "file: 'a' has 1 bytes (expected: 2)");
+                new TarBuilder().list("a", "12").block("a", '0', bytes("1")), "the file 'a' in the archive has 1 bytes instead of 2");
         assertRejected(
                 new TarBuilder()
                         .file("a", "1")
                         .listRaw("{\"path\":\"b\",\"bytes\":1}", "00000000")
                         .block("b", '0', bytes("1")),
-                "file: 'b' is damaged");
+                "the file 'b' in the archive does not match its checksum");
     }
 
     @Test
@@ -348,7 +348,7 @@ class HostileArchiveTest {
 
         assertThatThrownBy(() -> new TestArchive(good.bytes(), less).extract(destination))
                 .isInstanceOf(CorruptArchiveException.class)
-                .hasMessage("archive: more raw bytes (expected: 4096)");
+                .hasMessage("the archive unpacks to more bytes than the recorded 4096");
         assertThat(destination.resolve("a")).isEmptyFile();
     }
 
@@ -365,7 +365,7 @@ class HostileArchiveTest {
 
         assertThatThrownBy(() -> new TestArchive(longer.bytes(), expected).extract(destination))
                 .isInstanceOf(CorruptArchiveException.class)
-                .hasMessageStartingWith("archive: more raw bytes");
+                .hasMessageStartingWith("the archive unpacks to more bytes");
     }
 
     @Test
@@ -373,17 +373,17 @@ class HostileArchiveTest {
         byte[] end = new byte[2048];
         end[1500] = 1;
 
-        assertRejected(new TarBuilder().file("a", "1").end(end), "tar: something follows its end");
+        assertRejected(new TarBuilder().file("a", "1").end(end), "the archive has data after its end");
         end[1500] = 0;
         end[600] = 1;
-        assertRejected(new TarBuilder().file("a", "1").end(end), "tar: something follows its end");
+        assertRejected(new TarBuilder().file("a", "1").end(end), "the archive has data after its end");
     }
 
     @Test
     void aTarWithoutItsEndIsRefused() throws Exception {
-        assertRejected(new TarBuilder().file("a", "1").end(new byte[0]), "tar: cut short");
-        assertRejected(new TarBuilder().file("a", "1").end(new byte[512]), "tar: cut short");
-        assertRejected(new TarBuilder().file("a", "1").end(new byte[100]), "tar: cut short");
+        assertRejected(new TarBuilder().file("a", "1").end(new byte[0]), "the archive is cut short");
+        assertRejected(new TarBuilder().file("a", "1").end(new byte[512]), "the archive is cut short");
+        assertRejected(new TarBuilder().file("a", "1").end(new byte[100]), "the archive is cut short");
     }
 
     @Test
@@ -391,7 +391,7 @@ class HostileArchiveTest {
         byte[] header = TarBuilder.header("a", '0', 0);
         header[0] = 'b';
 
-        assertRejected(new TarBuilder().list("b", "").bytes(header), "tar: a damaged header");
+        assertRejected(new TarBuilder().list("b", "").bytes(header), "the archive has a damaged header");
     }
 
     @Test
@@ -410,18 +410,18 @@ class HostileArchiveTest {
         byte[] whole = TarBuilder.compress(tar.raw());
         byte[] skippable = {0x50, 0x2a, 0x4d, 0x18, 0, 0, 0, 0};
 
-        assertRejected(tar, concat(whole, skippable), "zstd: another format");
-        assertRejected(tar, concat(skippable, whole), "zstd: another format");
-        assertRejected(tar, concat(whole, new byte[] {0}), "archive: malformed or cut short");
-        assertRejected(tar, concat(whole, Arrays.copyOf(whole, 4)), "zstd: cut short");
-        assertRejected(tar, concat(whole, Arrays.copyOf(whole, whole.length - 1)), "archive: more raw bytes");
+        assertRejected(tar, concat(whole, skippable), "not in the zstd format");
+        assertRejected(tar, concat(skippable, whole), "not in the zstd format");
+        assertRejected(tar, concat(whole, new byte[] {0}), "the archive is malformed or cut short");
+        assertRejected(tar, concat(whole, Arrays.copyOf(whole, 4)), "cut short within a zstd frame");
+        assertRejected(tar, concat(whole, Arrays.copyOf(whole, whole.length - 1)), "the archive unpacks to more bytes");
     }
 
     @Test
     void aFrameWithoutChecksumIsRefused() throws Exception {
         TarBuilder tar = new TarBuilder().file("a", "1");
         try (ZstdCompressCtx zstd = new ZstdCompressCtx()) {
-            assertRejected(tar, zstd.setChecksum(false).compress(tar.raw()), "zstd: a frame without checksum");
+            assertRejected(tar, zstd.setChecksum(false).compress(tar.raw()), "a zstd frame without checksum");
         }
     }
 
@@ -430,7 +430,7 @@ class HostileArchiveTest {
     void aFrameThatDemandsAHugeWindowIsRefused(int window) throws Exception {
         byte[] frame = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0x04, (byte) window, 1, 0, 0, 0, 0, 0, 0};
 
-        assertRejected(new TarBuilder(), frame, "zstd: a window of ");
+        assertRejected(new TarBuilder(), frame, "a zstd window of ");
     }
 
     @Test
@@ -438,8 +438,8 @@ class HostileArchiveTest {
         byte[] frame = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, (byte) 0xa4, 0, 0, 0, 0x40, 1, 0, 0, 0, 0, 0, 0};
         byte[] negative = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, (byte) 0xe4, -1, -1, -1, -1, -1, -1, -1, -1, 1, 0, 0};
 
-        assertRejected(new TarBuilder(), frame, "zstd: a window of 1073741824 bytes");
-        assertRejected(new TarBuilder(), negative, "zstd: a window of 18446744073709551615 bytes");
+        assertRejected(new TarBuilder(), frame, "a zstd window of 1073741824 bytes");
+        assertRejected(new TarBuilder(), negative, "a zstd window of 18446744073709551615 bytes");
     }
 
     @Test
@@ -447,17 +447,17 @@ class HostileArchiveTest {
         byte[] dictionary = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0x05, 0, 1, 1, 0, 0};
         byte[] reserved = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0x0c, 0, 1, 1, 0, 0};
 
-        assertRejected(new TarBuilder(), dictionary, "zstd: a frame that needs a dictionary");
-        assertRejected(new TarBuilder(), reserved, "zstd: a frame of another kind");
+        assertRejected(new TarBuilder(), dictionary, "a zstd frame that needs a dictionary");
+        assertRejected(new TarBuilder(), reserved, "a zstd frame of an unknown kind");
     }
 
     @Test
     void anArchiveWithoutItsFirstEntryIsRefused() throws Exception {
-        assertRejected(new TarBuilder().first(new byte[0]).file("a", "1"), "first entry: another, or none");
-        assertRejected(new TarBuilder().first(new byte[0]), "first entry: another, or none");
+        assertRejected(new TarBuilder().first(new byte[0]).file("a", "1"), "the archive does not begin with");
+        assertRejected(new TarBuilder().first(new byte[0]), "the archive does not begin with");
         assertRejected(
                 new TarBuilder().first(TarBuilder.header(HeaderDocument.ENTRY_NAME + "/", '5', 0)),
-                "first entry: another");
+                "the archive does not begin with");
     }
 
     @Test
@@ -466,10 +466,10 @@ class HostileArchiveTest {
         byte[] largeForSoFewFiles = TarBuilder.header(HeaderDocument.ENTRY_NAME, '0', 2 << 20);
 
         assertRejected(
-                new TarBuilder().first(large).expectedFiles(1 << 20), "__outrigger_metadata__.json: 16777217 bytes");
+                new TarBuilder().first(large).expectedFiles(1 << 20), "__outrigger_metadata__.json of the archive has 16777217 bytes");
         assertRejected(
                 new TarBuilder().first(largeForSoFewFiles).expectedFiles(1),
-                "__outrigger_metadata__.json: 2097152 bytes");
+                "__outrigger_metadata__.json of the archive has 2097152 bytes");
     }
 
     @ParameterizedTest
@@ -483,7 +483,7 @@ class HostileArchiveTest {
                 "{\"format_version\":1,\"format_version\":1}"
             })
     void aFirstEntryThatIsNoneIsRefused(String json) throws Exception {
-        assertRejected(new TarBuilder().first(TarBuilder.document(json)), "__outrigger_metadata__.json: ");
+        assertRejected(new TarBuilder().first(TarBuilder.document(json)), "__outrigger_metadata__.json of the archive cannot be used: ");
     }
 
     @ParameterizedTest
@@ -507,7 +507,7 @@ class HostileArchiveTest {
         assertThat(json).contains(fromTo[0]);
 
         assertRejected(
-                tar.first(TarBuilder.document(json.replace(fromTo[0], fromTo[1]))), "__outrigger_metadata__.json: ");
+                tar.first(TarBuilder.document(json.replace(fromTo[0], fromTo[1]))), "__outrigger_metadata__.json of the archive cannot be used: ");
     }
 
     @Test
@@ -515,20 +515,20 @@ class HostileArchiveTest {
         byte[] good = TarBuilder.checksums("{\"crc32c\":[\"90f599e3\"]}");
         byte[] directory = TarBuilder.header(Checksums.ENTRY_NAME + "/", '5', 0);
 
-        assertRejected(new TarBuilder().file("a", "1").last(new byte[0]), "last entry: another");
-        assertRejected(new TarBuilder().file("a", "1").last(directory), "directory: '__outrigger_checksums__.json'");
-        assertRejected(new TarBuilder().bytes(good).file("a", "1"), "file: 'a' is missing");
-        assertRejected(new TarBuilder().file("a", "1").bytes(good), "last entry: another");
+        assertRejected(new TarBuilder().file("a", "1").last(new byte[0]), "the archive does not end with");
+        assertRejected(new TarBuilder().file("a", "1").last(directory), "the archive has the directory '__outrigger_checksums__.json'");
+        assertRejected(new TarBuilder().bytes(good).file("a", "1"), "lacks the file 'a'");
+        assertRejected(new TarBuilder().file("a", "1").bytes(good), "the archive does not end with");
         assertRejected(
                 new TarBuilder().file("a", "1").bytes(good).last(TarBuilder.header("b", '0', 0)),
-                "last entry: another");
+                "the archive does not end with");
     }
 
     @Test
     void aLastEntryThatIsTooLargeIsRefusedBeforeItIsRead() throws Exception {
         byte[] large = TarBuilder.header(Checksums.ENTRY_NAME, '0', 2000);
 
-        assertRejected(new TarBuilder().file("a", "1").last(large), "__outrigger_checksums__.json: 2000 bytes");
+        assertRejected(new TarBuilder().file("a", "1").last(large), "__outrigger_checksums__.json of the archive has 2000 bytes");
     }
 
     @ParameterizedTest
@@ -548,7 +548,7 @@ class HostileArchiveTest {
     void aLastEntryWithoutAChecksumForEachFileIsRefused(String json) throws Exception {
         TarBuilder tar = new TarBuilder().file("a", "1").last(TarBuilder.checksums(json));
 
-        assertRejected(tar, "__outrigger_checksums__.json: ");
+        assertRejected(tar, "__outrigger_checksums__.json of the archive cannot be used: ");
     }
 
     @Test

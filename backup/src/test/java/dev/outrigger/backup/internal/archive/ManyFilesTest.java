@@ -114,7 +114,7 @@ class ManyFilesTest {
 
         assertThatThrownBy(() -> continued(tar, further).build().verify())
                 .isInstanceOf(CorruptArchiveException.class)
-                .hasMessage("file: 'b' is damaged (expected: its CRC32C)");
+                .hasMessage("the file 'b' in the archive does not match its checksum");
     }
 
     @Test
@@ -126,7 +126,7 @@ class ManyFilesTest {
                             .build()
                             .verify())
                     .isInstanceOf(CorruptArchiveException.class)
-                    .hasMessageContaining("path: '" + name + "'");
+                    .hasMessageContaining("the path '" + name + "'");
         }
     }
 
@@ -139,7 +139,7 @@ class ManyFilesTest {
         assertThatThrownBy(() ->
                         whole.first(TarBuilder.document(tar.json())).build().verify())
                 .isInstanceOf(CorruptArchiveException.class)
-                .hasMessageStartingWith("last entry: another");
+                .hasMessageStartingWith("the archive does not end with");
     }
 
     /** Returns a tar with the files of two others, in two lists. */

@@ -46,7 +46,7 @@ class ShardArchiveWriterTest {
         assertThatThrownBy(() -> write(file))
                 .isInstanceOf(ChangedFileException.class)
                 .hasMessage(
-                        "file: 'a' is shorter than " + length + " bytes (expected: a snapshot, which does not change)");
+                        "The file 'a' is shorter than " + length + " bytes, its length in the snapshot. The application's developer must make sure that the files of a snapshot do not change until it is closed.");
     }
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class ShardArchiveWriterTest {
         assertThatThrownBy(() -> write(file))
                 .isInstanceOf(ChangedFileException.class)
                 .hasMessage(
-                        "file: 'a' is longer than " + length + " bytes (expected: a snapshot, which does not change)");
+                        "The file 'a' is longer than " + length + " bytes, its length in the snapshot. The application's developer must make sure that the files of a snapshot do not change until it is closed.");
     }
 
     @ParameterizedTest

@@ -64,8 +64,7 @@ class BackupConflictTest {
         fixture.newProcess(FaultInjector.none()).run();
         assertThatThrownBy(other(FaultInjector.none())::run)
                 .isInstanceOf(BackupConflictException.class)
-                .hasMessage("backup_id: 'b1' (expected: one that is not there; it is a backup of"
-                        + " 2026-11-01T02:03:04.567Z)");
+                .hasMessage("The id 'b1' belongs to a backup of 2026-11-01T02:03:04.567Z. Choose another backup_id.");
         fixture.assertCompleteWithoutLeftovers("after a conflict");
     }
 
@@ -80,7 +79,8 @@ class BackupConflictTest {
             Set<String> names = fixture.backup.names();
             assertThatThrownBy(other(FaultInjector.none())::run)
                     .isInstanceOf(BackupConflictException.class)
-                    .hasMessage("backup_id: 'b1' (expected: one that is not being written)");
+                    .hasMessage("Another job is writing a backup with the id 'b1', or has left it unfinished."
+                + " Wait for that job, or choose another backup_id.");
             other(FaultInjector.none()).abort();
             assertThat(fixture.backup.names()).isEqualTo(names);
         }
@@ -93,7 +93,8 @@ class BackupConflictTest {
         Set<String> names = fixture.backup.names();
         assertThatThrownBy(fixture.newProcess(FaultInjector.none())::run)
                 .isInstanceOf(BackupConflictException.class)
-                .hasMessage("backup_id: 'b1' (expected: one that is not there; it is being deleted)");
+                .hasMessage("The id 'b1' belongs to a backup that is being deleted."
+                + " Wait until it is gone, or choose another backup_id.");
         assertThat(fixture.backup.names()).isEqualTo(names);
     }
 

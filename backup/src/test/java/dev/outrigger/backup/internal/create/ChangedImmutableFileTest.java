@@ -75,7 +75,7 @@ class ChangedImmutableFileTest {
         assertThat(node.records()).containsExactly(changed("b1", "b2", "a"));
         assertThat(written).hasSize(2).first().asString().contains(RECORD);
         assertThat(node.control.messages())
-                .contains("the immutable file a of table t, shard 0, has changed since backup b1."
+                .contains("The immutable file a of table t, shard 0, has changed since backup b1."
                         + " The backup stores what the disk has now. Check the disk");
     }
 

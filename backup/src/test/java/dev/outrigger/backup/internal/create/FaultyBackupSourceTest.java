@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.spi.BackupSource;
@@ -38,7 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FaultyBackupSourceTest {
 
     private static final TableName BAD = new TableName("bad");
-    private static final String UNREADABLE = "the table could not be read; the log has more";
+    private static final String CHANGED = "its length in the snapshot. The application's developer must make sure that the files of"
+                + " a snapshot do not change until it is closed.";
+    private static final String UNREADABLE = "Cannot take or read the snapshot of table bad. " + TableException.SEE_LOG;
 
     @TempDir
     Path directory;
@@ -162,7 +165,7 @@ class FaultyBackupSourceTest {
 
     @Test
     void aTableThatIsDroppedMeanwhileFails() throws Exception {
-        assertOnlyTheBadOneFails(Optional::empty, "there is no such table");
+        assertOnlyTheBadOneFails(Optional::empty, "There is no table 'bad'. Check its name in table_names. If it was dropped, nothing needs doing.");
     }
 
     @Test
@@ -230,8 +233,8 @@ class FaultyBackupSourceTest {
                 IntStream.range(0, 120_000).mapToObj(id -> shard(id)).toArray(ShardSnapshot[]::new);
         assertOnlyTheBadOneFails(
                 snapshot(shards),
-                "table bad: 120000 shards do not fit into the manifest of this backup"
-                        + " (expected: <= 16 MiB; back up fewer tables at once)");
+                "The 120000 shards of table bad do not fit into the manifest of this backup, which may"
+                + " have 16 MiB. Back up fewer tables at once, with table_names.");
     }
 
     @Test
@@ -240,8 +243,8 @@ class FaultyBackupSourceTest {
     }
 
     private static String conflict(String path) {
-        return "path: '" + path + "' (expected: sorted paths, each once, none below another file, and no name of the"
-                + " archive's own entries); rename the file, or leave it out of backups";
+        return "A backup cannot store a file of the table: the path '" + path + "' is there twice, out of order, below another file, or reserved for the archive's own entries."
+                + " Rename the file, or have the application leave it out of backups.";
     }
 
     @Test
@@ -274,17 +277,17 @@ class FaultyBackupSourceTest {
     void aFileWithAnotherLengthFailsTheTable() throws Exception {
         assertOnlyTheBadOneFails(
                 snapshot(shard(0, file("a", 2, "a"))),
-                "file: 'a' is shorter than 2 bytes (expected: a snapshot, which does not change)");
+                "The file 'a' is shorter than 2 bytes, " + CHANGED);
         assertOnlyTheBadOneFails(
                 snapshot(shard(0, file("a", 1, "aa"))),
-                "file: 'a' is longer than 1 bytes (expected: a snapshot, which does not change)");
+                "The file 'a' is longer than 1 bytes, " + CHANGED);
     }
 
     @Test
     void aShardThatFailsAfterOthersWereWrittenFailsTheTableAndLeavesNothingOfIt() throws Exception {
         assertOnlyTheBadOneFails(
                 snapshot(shard(0, file("a", 1, "a")), shard(1, file("a", 1, "a")), shard(2, file("a", 2, "a"))),
-                "file: 'a' is shorter than 2 bytes (expected: a snapshot, which does not change)");
+                "The file 'a' is shorter than 2 bytes, " + CHANGED);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
@@ -108,7 +109,7 @@ class FaultyRestoreTargetTest {
     private void assertOrdersFails(RestoreTarget target) throws Exception {
         List<RestoredTable> tables = run(target, 2);
         assertThat(tables).extracting(RestoredTable::status).containsExactly("failed", "completed");
-        assertThat(tables.get(0).error()).contains("the table could not be put here; the log has more");
+        assertThat(tables.get(0).error()).contains("The application could not close table orders, or put its restored files in place and open them. " + TableException.SEE_LOG);
         assertThat(fixture.contents(RestoreFixture.ORDERS)).isEqualTo(fixture.before.get(RestoreFixture.ORDERS));
         fixture.assertOldOrNew("after a lie", backup);
     }

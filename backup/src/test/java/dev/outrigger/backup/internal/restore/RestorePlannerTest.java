@@ -94,7 +94,9 @@ class RestorePlannerTest {
         assertRefused(
                 RestoreFixture.request(RestoreMode.FAIL_IF_EXISTS),
                 Reason.CONFLICT,
-                "table: 'orders' (expected: one that does not exist, or restore_mode overwrite to replace it)");
+                "Table 'orders' exists already, so it was not restored."
+                + " To keep it, give the restored one another name with rename, or set restore_mode to"
+                + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
     }
 
     @Test
@@ -147,7 +149,9 @@ class RestorePlannerTest {
         assertRefused(
                 request(RestoreMode.FAIL_IF_EXISTS, Map.of("users", "other"), "users"),
                 Reason.CONFLICT,
-                "table: 'other' (expected: one that does not exist, or restore_mode overwrite to replace it)");
+                "Table 'other' exists already, so it was not restored."
+                + " To keep it, give the restored one another name with rename, or set restore_mode to"
+                + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
     }
 
     @Test
@@ -250,7 +254,7 @@ class RestorePlannerTest {
         assertThatThrownBy(() -> run(overwrite()))
                 .isInstanceOf(RejectedRequestException.class)
                 .hasMessage(
-                        "table: 'orders' (expected: one that is not being restored). Wait for that restore, or cancel its job");
+                        "Another restore of table 'orders' is still running. Wait for that restore, or cancel its job.");
     }
 
     @Test
@@ -278,7 +282,9 @@ class RestorePlannerTest {
         assertThat(tables).extracting(RestoredTable::status).containsExactly("failed");
         assertThat(tables.get(0).error())
                 .contains(
-                        "table: 'users' (expected: one that does not exist, or restore_mode overwrite to replace it)");
+                        "Table 'users' exists already, so it was not restored."
+                + " To keep it, give the restored one another name with rename, or set restore_mode to"
+                + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
         assertThat(fixture.contents(RestoreFixture.USERS)).containsEntry("shards/0/log", "appeared");
         fixture.assertSettled("a table appeared");
     }
@@ -296,7 +302,7 @@ class RestorePlannerTest {
                 edit("\"token\":\"token\"", "\"token\":\"another\"");
             }
             assertThat(fixture.run(FaultInjector.none()))
-                    .allMatch(table -> table.error().equals(Optional.of("the backup is not there any more")));
+                    .allMatch(table -> table.error().equals(Optional.of("Backup b1 has been deleted or replaced since the restore began. Restore another backup.")));
             assertThat(fixture.contents(RestoreFixture.ORDERS)).isEqualTo(fixture.before.get(RestoreFixture.ORDERS));
             fixture.assertSettled("gone");
             sharedStore.replace(MANIFEST, manifest);

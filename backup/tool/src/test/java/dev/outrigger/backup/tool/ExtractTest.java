@@ -183,7 +183,7 @@ class ExtractTest extends ToolTestBase {
     void noEmptyDirectoryLeavesItsTable() throws Exception {
         backUpWithEmptyDirectory("../../../outside");
 
-        run("extract backups b1 --to out").failed(ExitCode.TARGET, "one within the table");
+        run("extract backups b1 --to out").failed(ExitCode.TARGET, "which is outside its table");
         assertThat(home.resolve("outside")).doesNotExist();
         assertThat(home.resolve("out/mq")).doesNotExist();
     }

@@ -100,7 +100,7 @@ class TarEntriesTest {
 
         assertThatThrownBy(() -> entries(about).next())
                 .isInstanceOf(CorruptArchiveException.class)
-                .hasMessageContaining("a header about nothing");
+                .hasMessageContaining("a tar header about nothing");
     }
 
     @ParameterizedTest

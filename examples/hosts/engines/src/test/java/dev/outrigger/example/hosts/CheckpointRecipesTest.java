@@ -86,7 +86,7 @@ class CheckpointRecipesTest {
         Files.writeString(other, "no database");
 
         try (EngineNode node = EngineNode.start(engine.recipe(store), directory)) {
-            assertThat(node.tryBackUp(0)).contains("The checkpoint action has failed");
+            assertThat(node.tryBackUp(0)).contains("The application's checkpoint action has failed");
         }
 
         assertThat(store.directory(LIVE).toFile().list()).containsExactly("other");
@@ -98,7 +98,7 @@ class CheckpointRecipesTest {
         Files.writeString(Files.createDirectories(store.directory(LIVE)).resolve("app.db"), "damaged ".repeat(1_000));
 
         try (EngineNode node = EngineNode.start(new SqliteEngine("WAL").recipe(store), directory)) {
-            assertThat(node.tryBackUp(0)).contains("The checkpoint action has failed");
+            assertThat(node.tryBackUp(0)).contains("The application's checkpoint action has failed");
         }
     }
 
@@ -126,7 +126,7 @@ class CheckpointRecipesTest {
 
             closed.get();
             assertThat(backup.get()).contains("\"status\":\"completed\"").doesNotContain("has failed");
-            assertThat(node.tryBackUp(1)).contains("The checkpoint action has failed");
+            assertThat(node.tryBackUp(1)).contains("The application's checkpoint action has failed");
         }
     }
 
