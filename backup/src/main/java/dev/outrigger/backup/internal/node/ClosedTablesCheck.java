@@ -10,6 +10,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -101,7 +102,8 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
 
     private static String describe(List<String> reasons) {
         int named = Math.min(MAX_NAMED, reasons.size());
-        return String.join("; ", reasons.subList(0, named))
-                + (named < reasons.size() ? "; " + reasons.size() + " tables are closed in all" : "");
+        return Sentences.join(
+                String.join(". ", reasons.subList(0, named)),
+                named < reasons.size() ? reasons.size() + " tables are closed in all" : "");
     }
 }

@@ -63,7 +63,7 @@ final class RestoreObstacleCheck implements HealthCheck {
         }
         RestoreObstacle first = obstacles.get(0);
         String others = obstacles.size() > 1 ? obstacles.size() + " tables in all cannot be replaced" : "";
-        return HealthResult.degraded(Sentences.join("A restore would fail: " + first.cause(), others))
+        return HealthResult.degraded(Sentences.join("A restore would fail", first.cause(), others))
                 .withAction(Sentences.join(first.remedy()));
     }
 }
