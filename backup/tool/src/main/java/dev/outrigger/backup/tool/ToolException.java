@@ -83,7 +83,7 @@ final class ToolException extends RuntimeException {
             text += " Without --s3-endpoint, the address comes from AWS_ENDPOINT_URL or the profile,"
                     + " or for restore from OUTRIGGER_S3_ENDPOINT.";
         } else if (text.contains("--s3-region")) {
-            text += " Without --s3-region, it comes from AWS_REGION or the profile, or for restore from OUTRIGGER_S3_REGION.";
+            text += " The region comes from --s3-region or AWS_REGION, or for restore from OUTRIGGER_S3_REGION.";
         }
         return text;
     }

@@ -111,7 +111,7 @@ class EncryptingNodeTest {
         try (Node node = new Node(options)) {
             assertThatThrownBy(node::start)
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContainingAll("Cannot use a recipient: ", "typing error");
+                    .hasMessageContainingAll("The recipient '", "typing error");
         }
     }
 
