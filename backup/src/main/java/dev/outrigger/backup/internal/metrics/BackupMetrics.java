@@ -120,19 +120,13 @@ public final class BackupMetrics {
                 "writer", group.getKey().writer(), "rule", group.getKey().rule());
     }
 
-    /**
-     * Describes the last backup for people.
-     *
-     * @param failures describes the latest backups that are not complete
-     */
-    public String lastBackup(Optional<String> failures) {
+    /** Describes the last backup for people. */
+    public String lastBackup() {
         String good = backup.lastSuccess()
                 .map(age -> "the last backup recorded on this node was completed " + ago(age))
                 .orElse("no completed backup is recorded on this node");
         long damaged = damaged().count();
-        return good
-                + failures.map(text -> "; " + text).orElse("")
-                + (damaged > 0 ? "; damaged backups: " + damaged : "");
+        return good + (damaged > 0 ? "; damaged backups: " + damaged : "");
     }
 
     private static String ago(Duration age) {
