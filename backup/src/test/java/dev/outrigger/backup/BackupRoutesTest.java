@@ -408,7 +408,7 @@ class BackupRoutesTest {
         node.close();
         node.install(new TestSidecar(), BackupsBuilder::startedByHost);
         node.sidecar.start();
-        assertThat(post(backupRequest("b1"))).isEqualTo(problem(503, "The node is starting") + " Retry-After: 5");
+        assertThat(post(backupRequest("b1"))).isEqualTo(problem(503, "The node is starting, and takes no jobs yet. Try again in a few seconds.") + " Retry-After: 5");
         assertThat(node.get("/backups?location=" + TEST_LOCATION))
                 .isEqualTo("200 {\"backups\":[],\"truncated\":false,\"next\":null}");
         node.backups.start();

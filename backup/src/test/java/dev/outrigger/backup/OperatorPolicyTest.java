@@ -167,7 +167,7 @@ class OperatorPolicyTest {
         assertThatThrownBy(() -> host.start(builder -> builder.settings(settings("keep-last=1"))
                         .policy(OF_HOST)
                         .policy(second)))
-                .hasMessageStartingWith("backup-keep-last: the host has 2 backup policies");
+                .hasMessageStartingWith("Cannot apply backup-keep-last: the host has 2 backup policies");
 
         host.start(builder ->
                 builder.settings(settings("paused=true")).policy(OF_HOST).policy(second));

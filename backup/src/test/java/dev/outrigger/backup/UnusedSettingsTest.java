@@ -69,7 +69,7 @@ class UnusedSettingsTest {
                 .hasSize(2)
                 .allMatch(job -> job.string("last_error").contains(REFUSAL));
         assertThat(node.store().list("shard", "", 10)).isEmpty();
-        assertThat(check().message().orElseThrow()).endsWith("backup-recipients-file, so this node makes no backups");
+        assertThat(check().message().orElseThrow()).endsWith("backup-recipients-file, so this node makes no backups.");
     }
 
     @Test
@@ -77,7 +77,7 @@ class UnusedSettingsTest {
         start(TestKey.encryptingTo(TestKey.OTHER), recipients());
 
         assertThat(node.backUp("b1")).startsWith("200 ");
-        assertThat(check().message().orElseThrow()).endsWith("backup-recipients-file");
+        assertThat(check().message().orElseThrow()).endsWith("backup-recipients-file.");
     }
 
     @Test
@@ -103,7 +103,7 @@ class UnusedSettingsTest {
         assertThat(node.jobs("schedule")).isEmpty();
         assertThat(host.list().optionalBoolean("paused")).contains(true);
         assertThat(check().message().orElseThrow())
-                .endsWith("backup-paused, so this node runs no scheduled jobs and deletes nothing by retention");
+                .endsWith("backup-paused, so this node runs no scheduled jobs and deletes nothing by retention.");
     }
 
     @ParameterizedTest
