@@ -160,7 +160,7 @@ class ClusterOutageTest {
         JsonObject ended = awaitEnd(job);
         assertThat(ended.string("state")).isEqualTo("failed");
         assertThat(ended.longValue("waits")).isEqualTo(2);
-        assertThat(ended.string("last_error")).contains("maxWait", "n3: ", SILENT);
+        assertThat(ended.string("last_error")).contains("maxWait", "for n3. ", SILENT);
         node("n3").store.setHook(StoreHooks.NONE);
         assertThatNoTableIsReplacedAndNothingIsLeft();
     }

@@ -4,7 +4,6 @@ import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
@@ -178,7 +177,9 @@ class ClusterRehearsalTest {
             }
         });
         assertThat(cluster.node("n1").await(prove(), "failed").string("last_error"))
-                .isEqualTo("Member n3 could not do its part. table upper: it could not be restored beside the live tables; the log has more");
+                .isEqualTo("Member n3 could not do its part. Table upper has failed the test restore."
+                + " It could not be written or opened beside the live tables. The node's log has the error."
+                + " If it comes from the application's code, pass it on to its developer.");
         cluster.node("n3").tables.setListener(StepListener.NONE);
         assertThatNothingIsLeft();
     }

@@ -91,7 +91,9 @@ class LateCancelTest {
             assertThat(node.job(job).string("state")).isEqualTo("failed");
             assertThat(node.job(job).string("last_error"))
                     .isEqualTo(
-                            "The restore could not be canceled cleanly, so tables may still be restored. the host cannot tell whether table orders exists");
+                            "The restore could not be canceled cleanly, so tables may still be restored."
+                + " The application cannot tell whether table orders exists. The node's log has the error."
+                + " If it comes from the application's code, pass it on to its developer.");
             assertThat(node.restart().tables.leftovers()).isNotEmpty().isEqualTo(before);
         }
     }

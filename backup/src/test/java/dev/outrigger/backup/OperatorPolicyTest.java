@@ -127,8 +127,8 @@ class OperatorPolicyTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         at=0 0 2 * * ?      | backup-at          | write '0 2 * * *'
         time-zone=Berlin    | backup-time-zone   | Europe/Berlin
-        keep-last=0         | backup-keep-last   | a number >= 1
-        keep-daily=-1       | backup-keep-daily  | a number
+        keep-last=0         | backup-keep-last   | a whole number >= 1
+        keep-daily=-1       | backup-keep-daily  | a whole number of days >= 0
         every=12            | backup-every       | with its unit
         keep-for=30         | backup-keep-for    | the unit is not clear
         keep-for=6m         | backup-keep-for    | the unit is not clear

@@ -68,7 +68,7 @@ class ReleasedClusterTest {
 
         await().untilAsserted(
                         () -> assertThat(TestNode.json(other.get("/backups")).optionalString("latest_failure"))
-                                .contains("failed: the store of backups refuses: 403 AccessDenied"));
+                                .contains("failed: the store of backups refuses: 403 AccessDenied."));
     }
 
     @ParameterizedTest

@@ -236,7 +236,7 @@ class RestoreRoutesTest {
                 .isEqualTo(problem(400, "There is no table 'none' that is in the backup. Choose from: orders, users."));
         assertThat(post("{\"backup_id\":\"b1\",\"location\":\"s3://other/x\"}")).startsWith("403 ");
         node.tables.usableBytes(3);
-        assertThat(post(backupRequest("b1"))).startsWith("507 {\"error\":\"The restore needs  ");
+        assertThat(post(backupRequest("b1"))).startsWith("507 {\"error\":\"The restore needs ");
         node.tables.usableBytes(Long.MAX_VALUE);
         node.store().delete(new ObjectName("shard-0-users-b1.tar.zst"));
         assertThat(post(backupRequest("b1"))).isEqualTo(problem(422, "file: shard-0-users-b1.tar.zst is missing"));

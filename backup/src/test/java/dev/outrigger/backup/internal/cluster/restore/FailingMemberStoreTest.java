@@ -95,7 +95,7 @@ class FailingMemberStoreTest {
         // As a member of an earlier version does when it writes the plan.
         new RestorePlans(fixture.plans).update(RESTORE, plan -> plan.withObstacle(N2, Optional.empty()));
         fixture.round();
-        assertThat(fixture.plan().orElseThrow().obstacle(N2).orElseThrow()).endsWith("no answer");
+        assertThat(fixture.plan().orElseThrow().obstacle(N2).orElseThrow()).endsWith("no answer.");
 
         n2.storeFaults = WORKING;
         fixture.round();
