@@ -150,7 +150,7 @@ final class RecordingRouteTest {
             other.start();
             assertRejected(
                     409,
-                    "Another recording of this process records its environment or command line",
+                    "Another recording of this process records its environment or command line, which may have secrets. Stop it (jcmd PID JFR.stop), or wait until it ends.",
                     "{\"seconds\":1}");
         }
         AsyncResponse later = record(1);
