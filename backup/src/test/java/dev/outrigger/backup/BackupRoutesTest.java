@@ -391,7 +391,7 @@ class BackupRoutesTest {
                 new TestSidecar(), builder -> builder.opener(location -> new StoreWithoutConditionalPut(node.store())));
         node.sidecar.start();
 
-        assertThat(post(backupRequest("b1"))).startsWith("501 {\"error\":\"location: '" + TEST_LOCATION + "' ");
+        assertThat(post(backupRequest("b1"))).startsWith("501 {\"error\":\"The store at " + TEST_LOCATION + " has no conditional writes.");
         node.close();
         node.install(
                 new TestSidecar(),

@@ -8,10 +8,12 @@ import static dev.outrigger.backup.TestNode.problem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,6 +73,22 @@ class CatalogRoutesTest {
                 + bytes + ",\"added_bytes\":" + bytes
                 + ",\"series\":null,\"writer\":\"node-1\",\"sequence\":" + sequence
                 + ",\"rule\":null,\"retention\":\"stays: no retention rule applies to it\",\"encrypted\":false,\"recipients\":[],\"key_missing\":false,\"locked_until\":null,\"restores\":[]}";
+    }
+
+    @Test
+    void aDeletionAtAFullLocationIsNotToldToDeleteBackups() {
+        node.backUp("b1");
+        node.store().setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) throws IOException {
+                throw new StoreFullException("The bucket is full", Location.parse(TEST_LOCATION), new IOException());
+            }
+        });
+
+        assertThat(node.delete("/backups/b1?last=true&location=" + TEST_LOCATION))
+                .startsWith("507 ")
+                .contains("Raise the quota", "deletion of a backup needs a little free space", "remove by hand")
+                .doesNotContain("delete old");
     }
 
     @Test

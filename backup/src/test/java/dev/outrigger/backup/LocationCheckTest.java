@@ -3,14 +3,17 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.http.Method;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,6 +95,25 @@ class LocationCheckTest {
         node.clock.advance(Duration.ofSeconds(30));
         awaitHealthy();
         assertThat(operations).containsExactly(Operation.PROBE, Operation.LIST, Operation.PROBE);
+    }
+
+    @Test
+    void aRefusedConnectionHasItsRemedyOnceAndIsLeftToTheLogOfTheCheck() throws Exception {
+        start(builder -> builder);
+        awaitHealthy();
+        try (LogCapture log = LogCapture.at(Level.WARN)) {
+            node.store(ROOT).setHook(new Hook() {
+                @Override
+                public void before(Operation operation, String name) throws IOException {
+                    throw new StoreException(StoreException.Kind.WAIT, "Cannot connect. Check it.", new ConnectException());
+                }
+            });
+            node.clock.advance(Duration.ofMinutes(5));
+
+            awaitFailure("No backup can be written at s3://bucket. Cannot connect.");
+            assertThat(check().action()).hasValue("Check it.");
+            assertThat(log.events()).noneMatch(event -> event.getFormattedMessage().contains("cannot be used"));
+        }
     }
 
     @Test

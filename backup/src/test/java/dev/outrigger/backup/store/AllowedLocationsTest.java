@@ -153,7 +153,7 @@ class AllowedLocationsTest {
         Files.delete(root);
         assertThatThrownBy(() -> resolve(root.resolve("a")))
                 .isNotInstanceOf(LocationNotAllowedException.class)
-                .hasMessageStartingWith("file://" + root + ": ")
+                .hasMessageStartingWith("The directory " + root)
                 .extracting("reason")
                 .isEqualTo(
                         "The directory " + root + " for backups does not exist or cannot be entered. Mount its disk, create it"

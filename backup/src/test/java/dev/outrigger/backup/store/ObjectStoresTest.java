@@ -47,7 +47,10 @@ class ObjectStoresTest {
             assertThatThrownBy(() -> stores.open(new FileLocation(file + "/below")))
                     .isInstanceOfSatisfying(
                             StoreException.class,
-                            e -> assertThat(e.describe()).contains("refuses", "a directory, not a file"));
+                            e -> {
+ assertThat(e.kind()).isEqualTo(StoreException.Kind.REFUSED);
+ assertThat(e.describe()).contains("a file is where a directory must be");
+ });
         }
     }
 

@@ -80,7 +80,7 @@ public final class BackupExpiration {
             reportSkipped(e);
             return List.of();
         } catch (StoreFullException e) { // The cleanup that follows may make room.
-            reportSkipped("the store has no space for the record of the keep settings. "
+            reportSkipped("The store has no space for the record of the keep settings. "
                     + StoreFullException.remedyAt(repository.location()));
             return List.of();
         }
@@ -211,17 +211,17 @@ public final class BackupExpiration {
     }
 
     private void reportSkipped(UnreadableKeepRecordException reason) {
-        reportSkipped(reason.getMessage() + ". " + UnreadableKeepRecordException.REMEDY);
+        reportSkipped(Sentences.join(String.valueOf(reason.getMessage()), UnreadableKeepRecordException.REMEDY));
     }
 
     private void reportSkipped(String reason) {
-        skipped = Optional.of("no retention rule deletes a backup now, since " + reason);
+        skipped = Optional.of("No retention rule deletes a backup now. " + reason);
         skipped.ifPresent(control::log);
-        LOG.warn("No retention rule deletes a backup at {} now, since {}", repository.location(), reason);
+        LOG.warn("No retention rule deletes a backup at {} now. {}", repository.location(), reason);
     }
 
     private void reportUnreadBackups(Exception reason) {
-        skipped = Optional.of("no retention rule deletes a backup now, since the backups of writer " + context.writer()
+        skipped = Optional.of("No retention rule deletes a backup now, since the backups of writer " + context.writer()
                 + " cannot all be read. "
                 + (reason instanceof IOException failure ? Repositories.describe(failure) : "The first is " + reason.getMessage()));
         skipped.ifPresent(control::log);

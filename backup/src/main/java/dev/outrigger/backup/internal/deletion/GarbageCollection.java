@@ -255,7 +255,7 @@ public final class GarbageCollection {
             if (lost.isPresent()) {
                 String reason = lost.get().evidence() + ". " + lost.get().remedy();
                 report.leftAlone(lock.id(), reason);
-                LOG.warn("Files of backup {} stay: {}", lock.id().clientId(), reason);
+                LOG.warn("The files of the unfinished backup {} stay. {}", lock.id().clientId(), reason);
             }
             LockRecord owner = lock.lock().get();
             return owner.nodeId().equals(context.nodeId()) && jobs.apply(owner.jobId()) == WriterState.ENDED;

@@ -36,14 +36,14 @@ public record LostWriter(String evidence, String remedy) {
             String job = owner.get().jobId();
             return jobs.apply(job) == WriterState.UNKNOWN
                     ? Optional.of(new LostWriter(
-                            "this node has no job " + job,
+                            "It was begun by job " + job + ", which this node does not have",
                             "Unless another process with the node id " + context.nodeId() + " is writing it, " + abort))
                     : Optional.empty();
         }
         return new IdleWriter(repository, lock.id())
                 .since(owner.flatMap(LockRecord::series), context.clock().instant())
                 .map(written -> new LostWriter(
-                        owner.map(known -> "node " + known.nodeId()).orElse("an unknown node")
+                        owner.map(known -> "Node " + known.nodeId()).orElse("An unknown node")
                                 + " is writing it, but has recorded no progress since " + written,
                         "If that node is gone, " + abort));
     }

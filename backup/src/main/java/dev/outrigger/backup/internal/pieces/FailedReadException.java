@@ -25,7 +25,7 @@ public final class FailedReadException extends StoreException {
     private final transient StoredFile.Read<?> again;
 
     FailedReadException(ObjectName file, String label, StoreException failure, StoredFile.Read<?> again) {
-        super(failure.kind(), label + WORDS + failure.reason(), "the store of backups", failure);
+        super(failure.kind(), label + WORDS + failure.reason(), failure);
         this.description = Sentences.join(BackupFile.sentence(label + " cannot be read"), failure.describe());
         this.file = file;
         this.again = again;

@@ -15,7 +15,7 @@ final class FileInDoubtException extends StoreException {
     private final String description;
 
     FileInDoubtException(BackupId backup, FailedReadException failure) {
-        super(failure.kind(), failure.reason(), "the store of backups", failure);
+        super(failure.kind(), failure.reason(), failure);
         this.description = DamageText.of(backup, failure);
     }
 

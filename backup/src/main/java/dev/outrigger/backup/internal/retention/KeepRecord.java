@@ -40,7 +40,7 @@ record KeepRecord(KeepRecordName name, Map<KeepSetting, String> values) {
         try {
             content = records.read(name, JsonReader.MAX_BYTES)
                     .orElseThrow(
-                            () -> new UnreadableKeepRecordException(name, "the store lists it, but does not have it"));
+                            () -> new UnreadableKeepRecordException(name, "The store lists it, but does not have it."));
         } catch (StoreException e) {
             if (!records.isCauseOf(e, name, JsonReader.MAX_BYTES)) {
                 throw e;
@@ -53,7 +53,7 @@ record KeepRecord(KeepRecordName name, Map<KeepSetting, String> values) {
                     JsonReader.object(content),
                     BackupPolicy.at(repository.location().toString()));
         } catch (JsonFormatException | IllegalArgumentException e) {
-            throw new UnreadableKeepRecordException(name, "its content is malformed");
+            throw new UnreadableKeepRecordException(name, "Its content is malformed.");
         }
     }
 
@@ -61,7 +61,7 @@ record KeepRecord(KeepRecordName name, Map<KeepSetting, String> values) {
     private static KeepRecord decode(KeepRecordName name, JsonObject json, BackupPolicy empty)
             throws UnreadableKeepRecordException {
         if (json.longValue("format_version") != FORMAT_VERSION) {
-            throw new UnreadableKeepRecordException(name, "it needs a later version of Outrigger");
+            throw new UnreadableKeepRecordException(name, "It needs a later version of Outrigger.");
         }
         JsonObject settings = json.object("settings");
         Map<KeepSetting, String> values = new EnumMap<>(KeepSetting.class);

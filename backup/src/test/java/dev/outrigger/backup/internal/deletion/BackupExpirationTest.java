@@ -79,7 +79,7 @@ class BackupExpirationTest {
                 .singleElement()
                 .asString()
                 .startsWith(
-                        "no retention rule deletes a backup now, since the backups of writer node-1 cannot all be read: backup b2: ");
+                        "No retention rule deletes a backup now, since the backups of writer node-1 cannot all be read. The first is backup b2: ");
     }
 
     @Test

@@ -178,7 +178,7 @@ class DeletionReasonTest {
     private void assertRejection(String words) {
         assertThatThrownBy(() -> location.verify("b1"))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessage("Backup 'b1' " + words + ". Choose another one from the list of backups");
+                .hasMessage("Backup 'b1' " + words + ". Choose another one from the list of backups.");
     }
 
     private List<String> lines() {

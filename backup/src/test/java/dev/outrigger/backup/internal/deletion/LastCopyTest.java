@@ -50,10 +50,14 @@ class LastCopyTest {
     }
 
     private void assertRefused(String id, String reason) {
+        assertRefused(id, reason, "Make and verify a newer backup first");
+    }
+
+    private void assertRefused(String id, String reason, String remedy) {
         assertThatThrownBy(() -> requireOtherCopies(id))
                 .isInstanceOf(RejectedRequestException.class)
                 .hasMessage("Backup '" + id + "' is not deleted, since " + reason
-                        + ". Make and verify a newer backup first. With last=true it is deleted all the same, and that copy may be lost for good.");
+                        + ". " + remedy + ". With last=true it is deleted all the same, and that copy may be lost for good.");
     }
 
     private void verify(String id) throws Exception {
@@ -182,7 +186,7 @@ class LastCopyTest {
         location.store.delete(IndexEntry.parse(new ObjectName("node-1~000000000001~b1.index"))
                 .orElseThrow()
                 .file());
-        assertRefused("b1", "it is unknown which other backups its writer has");
+        assertRefused("b1", "it is unknown which other backups its writer has", "Check in the list of backups that another one has its tables");
         location.backup("b3", "users");
         location.write("b2-cluster-metadata.json", "{".getBytes(UTF_8));
         for (String id : new String[] {"b2", "b3"}) {

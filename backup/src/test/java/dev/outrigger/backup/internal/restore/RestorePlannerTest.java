@@ -174,7 +174,7 @@ class RestorePlannerTest {
         assertRefused(
                 overwrite(),
                 Reason.NOT_FOUND,
-                "Backup 'b1' was deleted; the time and the reason were not recorded. Choose another one from the list of backups");
+                "Backup 'b1' was deleted; the time and the reason were not recorded. Choose another one from the list of backups.");
     }
 
     @Test

@@ -263,7 +263,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
                 .hasMessageContaining(link + ": permission is denied.");
         assertThat(DiskErrors.translate(
                         new FileSystemException(temporary, null, "Input/output error"), DiskErrors.Access.WRITE, at))
-                .hasMessageContaining("Input/output error for " + link + "/b1.json (");
+                .hasMessageContaining(link + "/b1.json: the disk reports an I/O error.");
     }
 
     /** The system refuses a link to a directory with the error of a file system without hard links. */

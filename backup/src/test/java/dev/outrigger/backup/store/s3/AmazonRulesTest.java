@@ -174,7 +174,7 @@ class AmazonRulesTest {
         s3.fault = call -> call.header("x-amz-storage-class").map(name -> Answer.error(400, "InvalidStorageClass"));
         assertThat(failure(() -> store.probe("n")).reason()).contains("s3-storage-class");
         assertThat(failure(() -> upload(store, TWO_PARTS)).reason())
-                .startsWith("CreateMultipartUpload: 400 InvalidStorageClass");
+                .contains("answered CreateMultipartUpload", "400 InvalidStorageClass");
     }
 
     @Test

@@ -211,7 +211,7 @@ class SdkEndpointTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"typo, that exists", "general, gives none", "process, credential_process", "circle, may assume"})
+    @CsvSource({"typo, does not exist", "general, add keys to", "process, credential_process", "circle, may assume"})
     void missingCredentialsNameTheProfile(String profile, String remedy) {
         assertThatThrownBy(
                         () -> list(S3Settings.builder(), "AWS_ENDPOINT_URL=http://127.0.0.1:1 AWS_PROFILE=" + profile))
