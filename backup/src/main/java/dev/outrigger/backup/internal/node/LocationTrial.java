@@ -38,7 +38,7 @@ final class LocationTrial {
     private static final Set<IoCause> NEED_DETAILS = Set.of(IoCause.UNKNOWN, IoCause.UNTRUSTED, IoCause.TLS);
 
     /** Finds the failures that a node meets if it may only read. */
-    private static final Pattern DENIAL = Pattern.compile("AccessDenied(?!: the (quota|account))|permission is denied|read-only");
+    private static final Pattern DENIAL = Pattern.compile("AccessDenied(?!:)|explicitly denies|permission is denied|read-only");
 
     private final Location location;
     private final boolean onlyRead;
