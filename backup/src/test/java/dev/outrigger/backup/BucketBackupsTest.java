@@ -105,7 +105,7 @@ class BucketBackupsTest {
         assertThat(at.run(Method.POST, "/backups/b1/verify").string("status")).isEqualTo("fine");
 
         s3.answer("CompleteMultipartUpload", Answer.error(400, "InvalidPart"));
-        assertThat(at.backUp("b2")).contains("CompleteMultipartUpload: 400 InvalidPart");
+        assertThat(at.backUp("b2")).contains("answered CompleteMultipartUpload", "400 InvalidPart");
         assertThat(s3.openUploads()).isZero();
 
         assertThat(at.run(Method.DELETE, "/backups/b1?last=true").longValue("bytes"))
@@ -298,7 +298,7 @@ class BucketBackupsTest {
     void aStoreWithoutConditionalWritesIsRefusedWithTheNameOfTheSwitch() throws Exception {
         s3.ignoresCondition = true;
         start(builder -> builder);
-        assertThat(at.check().message().orElseThrow()).contains("allow-unconditional-store");
+        assertThat(at.check().action().orElseThrow()).contains("allow-unconditional-store");
         assertThat(at.backUp("b1"))
                 .startsWith("501")
                 .contains("allow-unconditional-store", "allowUnconditionalStore()");

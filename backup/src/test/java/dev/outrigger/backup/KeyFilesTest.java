@@ -82,7 +82,7 @@ class KeyFilesTest {
         Files.createSymbolicLink(file, Path.of("..data/key"));
         startWith(IDENTITY, file);
         node.backUp("b1");
-        assertThat(restore()).startsWith("422 ").contains("identity: none", file + " (" + IDENTITY + "): it does not exist");
+        assertThat(restore()).startsWith("422 ").contains("it has no private key", file + " (" + IDENTITY + "): it does not exist");
         assertThat(check().status()).isEqualTo(HealthResult.healthy().status());
 
         Path version = Files.createDirectory(directory.resolve("..1"));
@@ -259,7 +259,7 @@ class KeyFilesTest {
                         .settings(setting(IDENTITY, "None"))));
         node.backUp("b1");
 
-        assertThat(restore()).contains("identity: none", OFFLINE.recipient()).doesNotContain(ONLINE.recipient());
+        assertThat(restore()).contains("it has no private key", OFFLINE.recipient()).doesNotContain(ONLINE.recipient());
     }
 
     @Test
@@ -282,7 +282,7 @@ class KeyFilesTest {
         assertThatThrownBy(() -> start(builder -> encryptingTo(ONLINE)
                         .apply(builder)
                         .policy(BackupPolicy.at(TEST_LOCATION).proveAt("02:00"))))
-                .hasMessageContainingAll("identity: none", IDENTITY);
+                .hasMessageContainingAll("it has no private key", IDENTITY);
     }
 
     @Test
@@ -314,7 +314,7 @@ class KeyFilesTest {
         assertThat(check().status()).isNotEqualTo(HealthResult.healthy().status());
         assertThat(check().toString()).contains(words);
         assertThat(restore() + check())
-                .doesNotContain("identity: none", ONLINE.identity().substring(20, 50));
+                .doesNotContain("it has no private key", ONLINE.identity().substring(20, 50));
     }
 
     private void makeHuge() throws IOException {

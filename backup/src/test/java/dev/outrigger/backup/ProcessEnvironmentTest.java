@@ -105,7 +105,7 @@ class ProcessEnvironmentTest {
 
             Files.writeString(token, "of another cluster");
             assertThat(node(pod, trust, "s3://backups/kv"))
-                    .contains("backup: 502", "refuses: AssumeRoleWithWebIdentity: 400 InvalidIdentityToken");
+                    .contains("backup: 502", "answered AssumeRoleWithWebIdentity", "400 InvalidIdentityToken");
 
             List<String> keys = List.of(pod.get(1), "AWS_ACCESS_KEY_ID=known", "AWS_SECRET_ACCESS_KEY=secret");
             List<String> properties =

@@ -102,7 +102,7 @@ class UpkeepCheckTest {
                         .object("result")
                         .optionalStrings("warnings")
                         .orElseThrow())
-                .anyMatch(warning -> warning.startsWith("no retention rule deletes"));
+                .anyMatch(warning -> warning.startsWith("No retention rule deletes"));
         assertFailsAlsoAfterARestart(
                 "Retention deletes nothing at " + TEST_LOCATION, "backup unsigned", "backup-accept-unsigned", "forged");
 
@@ -297,7 +297,7 @@ class UpkeepCheckTest {
         operator.advance(Duration.ofHours(2));
         operator.run("/gc");
 
-        assertFailsAlsoAfterARestart("node node-2 is writing it", "DELETE /api/v1/backups/b1?unfinished=true");
+        assertFailsAlsoAfterARestart("Node node-2 is writing it", "DELETE /api/v1/backups/b1?unfinished=true");
     }
 
     @Test

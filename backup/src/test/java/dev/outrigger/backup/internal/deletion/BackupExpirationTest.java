@@ -79,7 +79,7 @@ class BackupExpirationTest {
                 .singleElement()
                 .asString()
                 .startsWith(
-                        "No retention rule deletes a backup now, since the backups of writer node-1 cannot all be read. The first is backup b2: ");
+                        "No retention rule deletes a backup now, since the backups of writer node-1 cannot all be read. Check backup b2: ");
     }
 
     @Test
@@ -113,7 +113,7 @@ class BackupExpirationTest {
             store.setHook(failingFrom(step, reads));
             assertThatThrownBy(() -> expire(store)).isInstanceOf(IOException.class);
             assertThat(location.listedIds()).as("step %d", step).containsExactly("b3", "b2", "b1");
-            assertThat(control.messages().get(step - 1)).endsWith("is not available: no answer");
+            assertThat(control.messages().get(step - 1)).endsWith("is not available. no answer.");
         }
     }
 

@@ -84,7 +84,8 @@ class FullDiskJobsTest {
                         .extracting(ManifestTable::status)
                         .containsExactly(TableStatus.FAILED, TableStatus.COMPLETED);
                 assertThat(outcome.tables().get(0).error().orElseThrow())
-                        .startsWith("there is no space left at the location: writing: ");
+                        .startsWith("Cannot write to ")
+                        .contains(": the disk is full.");
                 assertThat(new StoredBackup(store, ID).names())
                         .containsExactly(
                                 "b1-cluster-metadata.json", "little-b1-metadata.json", "shard-0-little-b1.tar.zst");
