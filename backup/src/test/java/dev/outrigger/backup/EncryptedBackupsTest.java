@@ -349,7 +349,7 @@ class EncryptedBackupsTest {
         Map<String, UnaryOperator<BackupsBuilder>> refused = Map.of(
                 "Encrypted backups need a signing key", builder -> builder.encryptTo(key),
                 "Other signing keys are accepted", builder -> builder.acceptSigningKey(new byte[16]),
-                "it has no private key",
+                "has no private key",
                         builder -> encryptingTo(ONLINE)
                                 .apply(builder)
                                 .policy(BackupPolicy.at(TEST_LOCATION).proveEvery(Duration.ofDays(1))),

@@ -143,7 +143,7 @@ class KeyFilesTest {
         Files.writeString(file, OTHER.identity());
         startWith(IDENTITY, file);
         assertThat(check().toString())
-                .contains("UNHEALTHY", "fit none of its recipients", ONLINE.recipient(), OTHER.recipient())
+                .contains("UNHEALTHY", "fit none of the recipients", ONLINE.recipient(), OTHER.recipient())
                 .doesNotContain(OTHER.identity().substring(20, 50));
         assertThat(node.backUp("b1")).startsWith("200 ");
 
@@ -161,7 +161,7 @@ class KeyFilesTest {
         start(builder -> encryptingTo(ONLINE)
                 .apply(builder)
                 .decryptWith(() -> supplied.get().file()));
-        assertThat(check().toString()).contains("fit none of its recipients");
+        assertThat(check().toString()).contains("fit none of the recipients");
 
         supplied.set(ONLINE);
         assertThat(check()).isEqualTo(HealthResult.healthy());
@@ -282,7 +282,7 @@ class KeyFilesTest {
         assertThatThrownBy(() -> start(builder -> encryptingTo(ONLINE)
                         .apply(builder)
                         .policy(BackupPolicy.at(TEST_LOCATION).proveAt("02:00"))))
-                .hasMessageContainingAll("it has no private key", IDENTITY);
+                .hasMessageContainingAll("has no private key", IDENTITY);
     }
 
     @Test

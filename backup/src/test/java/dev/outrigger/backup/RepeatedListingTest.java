@@ -108,7 +108,7 @@ class RepeatedListingTest {
 
         other.replace(name(2), "{".getBytes(UTF_8));
         assertThat(listed()).containsExactly("1 completed", "2 corrupt");
-        assertThat(retention(1)).startsWith("No retention rule deletes a backup");
+        assertThat(retention(1)).startsWith("no retention rule deletes a backup");
 
         own.write(other, 2, DELETING);
         own.write(other, 3, COMPLETED);

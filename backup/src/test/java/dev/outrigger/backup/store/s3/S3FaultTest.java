@@ -310,7 +310,7 @@ class S3FaultTest {
         proxy.plan((step, nth) -> step == RequestType.ABORT ? Fault.IGNORED : Fault.NONE);
         ObjectSink sink = store.create(NAME, ObjectStoreContract.MAX_BYTES);
         sink.write(LARGE);
-        assertThatThrownBy(sink::close).isInstanceOf(IOException.class).hasMessageContaining("still there");
+        assertThatThrownBy(sink::close).isInstanceOf(IOException.class).hasMessageContaining("still has parts of the upload");
         assertThat(direct.removeUnfinished("shard-0", false)).isEqualTo(1);
     }
 
