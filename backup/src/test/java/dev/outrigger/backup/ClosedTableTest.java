@@ -73,7 +73,7 @@ class ClosedTableTest {
         tables = settings().open();
         start(isWrapped ? wrapped(BackupSource.class) : tables, isWrapped ? wrapped(RestoreTarget.class) : tables);
         unopenable.add("one");
-        String cause = "a backup has closed table orders";
+        String cause = "A backup has closed table orders";
 
         try (LogCapture log = LogCapture.at(Level.WARN)) {
             assertThat(backUp("b1")).contains(cause).doesNotContain("port in use");
@@ -101,7 +101,7 @@ class ClosedTableTest {
         unopenable.add("one");
 
         assertThat(backUp("b2") + awaitEnd(restore()).string("last_error"))
-                .contains("a backup has closed table orders", "a restore has closed table orders");
+                .contains("A backup has closed table orders", "A restore has closed table orders");
     }
 
     @Test
@@ -122,9 +122,9 @@ class ClosedTableTest {
         write("orders", "two");
         unopenable.addAll(List.of("one", "two"));
 
-        assertThat(awaitEnd(restore()).string("last_error")).contains("a restore has closed table orders");
+        assertThat(awaitEnd(restore()).string("last_error")).contains("A restore has closed table orders");
         assertThat(isReady()).isFalse();
-        assertThat(backUp("b2")).contains("a restore has closed table orders");
+        assertThat(backUp("b2")).contains("A restore has closed table orders");
         unopenable.clear();
 
         await().until(this::isReady);
@@ -149,7 +149,7 @@ class ClosedTableTest {
         await().until(() -> !retried.isEmpty());
         closings.set(0);
 
-        assertThat(backUp("b3")).contains("a backup has closed table orders");
+        assertThat(backUp("b3")).contains("A backup has closed table orders");
         String accepted = restore();
         await().until(() -> threads("outrigger-task").anyMatch(thread -> waitsIn(thread, "commit")));
         assertThat(closings).hasValue(0);
@@ -181,7 +181,7 @@ class ClosedTableTest {
 
         assertThat(locks.values()).noneMatch(ReentrantLock::hasQueuedThreads);
         if (!isShared) {
-            assertThat(backup.get()).contains("partial", "a restore has closed table orders");
+            assertThat(backup.get()).contains("partial", "A restore has closed table orders");
         }
         String accepted = restore();
         unopenable.clear();
@@ -226,7 +226,7 @@ class ClosedTableTest {
         backUp("b1");
         write("orders", "two");
         unopenable.add("two");
-        assertThat(backUp("b2")).contains("a backup has closed table orders");
+        assertThat(backUp("b2")).contains("A backup has closed table orders");
     }
 
     private DirectoryTablesBuilder settings() {

@@ -177,9 +177,7 @@ class ClusterRehearsalTest {
             }
         });
         assertThat(cluster.node("n1").await(prove(), "failed").string("last_error"))
-                .isEqualTo("Member n3 could not do its part. Table upper has failed the test restore."
-                + " It could not be written or opened beside the live tables. The node's log has the error."
-                + " If it comes from the application's code, pass it on to its developer.");
+                .isEqualTo("Member n3 could not do its part. Table upper has failed the test restore. It could not be written or opened beside the live tables. " + TableException.SEE_LOG);
         cluster.node("n3").tables.setListener(StepListener.NONE);
         assertThatNothingIsLeft();
     }

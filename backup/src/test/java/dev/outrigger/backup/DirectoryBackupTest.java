@@ -151,6 +151,10 @@ class DirectoryBackupTest {
                 .toList();
     }
 
+    private static String skipped(String table, String why) {
+        return table + " skipped: The directory of this name is no table on this node, and stays as it is: " + why + ". If you need its data, restore the table under another name, with rename in the request.";
+    }
+
     private static List<String> warningsOf(JsonObject result) {
         return result.optionalStrings("warnings").orElse(List.of());
     }
@@ -285,7 +289,8 @@ class DirectoryBackupTest {
         assertThat(tablesOf(first)).containsExactly("orders completed");
         assertThat(warningsOf(first))
                 .containsExactly(
-                        "left out 'backups': it holds backups", "left out 'var': it holds the state of backups");
+                        "The backup leaves out 'backups' in the data directory: it holds backups.",
+                        "The backup leaves out 'var' in the data directory: it holds the state of backups.");
         assertThat(json(send(Method.GET, "/backups?location=file://" + root, ""))
                         .objects("backups"))
                 .hasSize(2);
@@ -321,7 +326,7 @@ class DirectoryBackupTest {
                 .startsWith("409")
                 .contains("is within table backups", "a root of its own");
         assertThat(tablesOf(restore("b1").object("result")))
-                .containsExactly("backups skipped: it is no table here: it holds this backup", "orders completed");
+                .containsExactly(skipped("backups", "it holds this backup"), "orders completed");
         assertThat(send(Method.GET, "/backups/b1?location=file://" + root, "")).startsWith("200");
     }
 
@@ -354,8 +359,8 @@ class DirectoryBackupTest {
 
         assertThat(tablesOf(restore("b1").object("result")))
                 .containsExactly(
-                        "backups skipped: it is no table here: it holds backups",
-                        "lost+found skipped: it is no table here: it belongs to the file system",
+                        skipped("backups", "it holds backups"),
+                        skipped("lost+found", "it belongs to the file system"),
                         "orders completed");
         assertThat(prove("b1").object("result").longValue("compared_shards")).isOne();
         assertThat(post("/restore", "b1", ",\"rename\":{\"orders\":\"backups\"},\"table_names\":[\"orders\"]"))
@@ -430,7 +435,7 @@ class DirectoryBackupTest {
 
         assertThat(backup.string("status")).isEqualTo("partial");
         assertThat(tablesOf(backup).get(1))
-                .contains("users failed", "it holds " + content, "'old/1.db'", "the setting tables");
+                .contains("users failed", "it holds " + content, "'old/1.db'", "with tables()");
         assertThat(tablesOf(restore("b2").object("result"))).containsExactly("orders completed");
         stop();
         start(settings().tables("orders"::equals));
@@ -493,7 +498,7 @@ class DirectoryBackupTest {
         assertThat(warningsOf(awaitEnd(accepted).object("result")))
                 .singleElement()
                 .asString()
-                .endsWith("'notes'");
+                .endsWith("'notes'.");
     }
 
     @Test
@@ -505,7 +510,7 @@ class DirectoryBackupTest {
         JsonObject backup = backUp("b1");
 
         assertThat(backup.string("status")).isEqualTo("failed");
-        assertThat(backup.string("error")).isEqualTo("the node has no table");
+        assertThat(backup.string("error")).startsWith("The node has no table, so there is no backup.");
         assertThat(warningsOf(backup)).singleElement().asString().contains("'app.db'");
     }
 
@@ -545,10 +550,10 @@ class DirectoryBackupTest {
             assumeTrue(disk.isMounted(), "this process may not mount a file system");
             write(volume + "/1.db", "one");
             start(settings());
-            String reason = "table: 'users' cannot be replaced, since '" + volume + "' is a mount point";
+            String reason = "Table 'users' cannot be replaced, since '" + volume + "' is a mount point";
             HealthResult atStart = sidecar.checks.get("backup-tables").check();
             assertThat(atStart.status()).isEqualTo(HealthStatus.DEGRADED);
-            assertThat(atStart.message()).contains("A restore would fail: " + reason);
+            assertThat(atStart.message()).contains("A restore would fail. " + reason);
 
             assertThat(warningsOf(backUp("b1"))).singleElement().asString().startsWith(reason);
             assertThat(post("/restore?dry_run=metadata", "b1", ",\"restore_mode\":\"overwrite\""))

@@ -218,7 +218,7 @@ class IncrementalBackupsTest {
         node.store().pieces().delete(piece);
 
         assertThat(backUp("b3").addedBytes()).isGreaterThan(800_000);
-        assertThat(restore("b1")).startsWith("422 ").contains("piece: pieces/" + piece + " is missing");
+        assertThat(restore("b1")).startsWith("422 ").contains("The file pieces/" + piece + " of backup b1 is missing");
         assertThat(statuses()).isEqualTo(Map.of("b1", "damaged", "b2", "damaged", "b3", "completed"));
         node.await(jobIdOf(restore("b3")), "completed");
     }

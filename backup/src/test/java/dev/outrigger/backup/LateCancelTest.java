@@ -4,6 +4,7 @@ import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
@@ -91,9 +92,7 @@ class LateCancelTest {
             assertThat(node.job(job).string("state")).isEqualTo("failed");
             assertThat(node.job(job).string("last_error"))
                     .isEqualTo(
-                            "The restore could not be canceled cleanly, so tables may still be restored."
-                + " The application cannot tell whether table orders exists. The node's log has the error."
-                + " If it comes from the application's code, pass it on to its developer.");
+                            "The restore could not be canceled cleanly, so tables may still be restored. The application cannot tell whether table orders exists. " + TableException.SEE_LOG);
             assertThat(node.restart().tables.leftovers()).isNotEmpty().isEqualTo(before);
         }
     }

@@ -141,7 +141,7 @@ class OneTableTest {
 
         TestFiles.remove(data.getParent());
 
-        assertThat(check().message().orElseThrow()).endsWith("its parent directory is missing");
+        assertThat(check().message().orElseThrow()).endsWith("its parent directory is missing.");
     }
 
     @Test

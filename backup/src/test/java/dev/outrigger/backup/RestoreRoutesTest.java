@@ -239,7 +239,8 @@ class RestoreRoutesTest {
         assertThat(post(backupRequest("b1"))).startsWith("507 {\"error\":\"The restore needs ");
         node.tables.usableBytes(Long.MAX_VALUE);
         node.store().delete(new ObjectName("shard-0-users-b1.tar.zst"));
-        assertThat(post(backupRequest("b1"))).isEqualTo(problem(422, "file: shard-0-users-b1.tar.zst is missing"));
+        assertThat(post(backupRequest("b1"))).isEqualTo(problem(422, "The file shard-0-users-b1.tar.zst of backup b1 is missing."
+                + " Restore another backup, or put an intact copy of the file at the location and try again."));
         node.store().replace(new ObjectName("b1-cluster-metadata.json"), "{canary".getBytes(StandardCharsets.UTF_8));
         assertThat(post(backupRequest("b1"))).startsWith("422 ").doesNotContain("canary");
 

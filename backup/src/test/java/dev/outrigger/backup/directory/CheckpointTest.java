@@ -186,7 +186,7 @@ class CheckpointTest {
         engine.settings.fingerprint(copy -> Files.readString(copy.resolve("missing")));
 
         assertThatThrownBy(() -> backUp(engine.open(engine::link)))
-                .hasMessageStartingWith("The fingerprint has failed");
+                .hasMessageStartingWith("The application's fingerprint has failed");
         assertThat(engine.host.leftovers()).isEmpty();
     }
 
@@ -200,7 +200,7 @@ class CheckpointTest {
             StagedTable staged = TestHost.stage(tables, "r1", ORDERS, true, Map.of("rows", "restored"));
             assertThatThrownBy(() -> tables.commit(staged)).hasMessageContaining("could not be opened again");
 
-            assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("a restore has closed table orders");
+            assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("A restore has closed table orders");
             assertThat(tables.snapshot(new TableName("missing"))).isEmpty();
             assertThat(engine.calls).hasValue(0);
         }

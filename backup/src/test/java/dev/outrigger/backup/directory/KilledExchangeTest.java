@@ -122,7 +122,7 @@ class KilledExchangeTest {
                 })
                 .open()) {
             assertThatThrownBy(() -> tables.commit(TestHost.stage(tables, "r1", ORDERS, true, NEW)))
-                    .hasMessageContaining("a restore has closed table orders");
+                    .hasMessageContaining("A restore has closed table orders");
             await().until(() -> opened.size() == 2);
         }
         assertThat(opened).containsExactly(NEW, OLD);

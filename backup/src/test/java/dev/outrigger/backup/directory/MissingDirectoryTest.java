@@ -308,8 +308,8 @@ class MissingDirectoryTest {
         calls.clear();
         assertThatThrownBy(this::restore)
                 .hasMessage(
-                        "The close action has failed for table 'orders', whose directory is gone, so the engine"
-                                + " may still use its old files. Fix the error in the log, or restart the node. Then restore again")
+                        "The application's close action has failed for table 'orders', whose directory is gone, so the engine"
+                                + " may still use its old files. Fix the error in the log, or restart the node. Then restore again.")
                 .hasRootCauseMessage("the host fails");
         assertThat(calls).containsExactly("close []");
         assertThat(host.root.resolve("orders")).doesNotExist();

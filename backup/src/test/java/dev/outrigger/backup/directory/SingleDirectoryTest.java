@@ -80,7 +80,7 @@ class SingleDirectoryTest {
 
         assertThatThrownBy(oneTable(file)::open).hasMessageContaining("is a file. Give the path of a directory");
         assertThatThrownBy(oneTable(loop)::open).hasMessageContaining("a loop");
-        assertThatThrownBy(oneTable(unmounted)::open).hasMessageContaining("its volume is mounted");
+        assertThatThrownBy(oneTable(unmounted)::open).hasMessageContaining("Mount its volume");
         assertThatThrownBy(() -> oneTable(directory).tables(name -> true)).hasMessageContaining("excluded");
     }
 }

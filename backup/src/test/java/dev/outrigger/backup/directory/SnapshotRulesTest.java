@@ -168,7 +168,7 @@ class SnapshotRulesTest {
     void anotherProcessMayAppendToAFileOfAClosedTableButNotOverwriteIt() throws Exception {
         assertThat(take(changedAfterItIsListed("old and more"))).isEqualTo("copied while closed");
         assertThatThrownBy(() -> take(changedAfterItIsListed("new")))
-                .hasMessageStartingWith("file 'file' was changed while its table was closed");
+                .hasMessageStartingWith("The file 'file' was changed while its table was closed");
     }
 
     private DirectoryTablesBuilder changedAfterItIsListed(String content) throws IOException {
@@ -286,7 +286,7 @@ class SnapshotRulesTest {
             host.write(FILE, "x".repeat(500_000));
             try (DirectoryTables tables = locking().changedInPlace(file -> true).open()) {
                 assertThatThrownBy(() -> tables.snapshot(ORDERS))
-                        .hasMessageContainingAll("space: ", "that stay free", "appendOnly");
+                        .hasMessageContainingAll("too little space", "beside a reserve of", "appendOnly");
                 assertThat(host.leftovers()).isEmpty();
 
                 try (RandomAccessFile sparse =

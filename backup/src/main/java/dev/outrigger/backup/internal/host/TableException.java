@@ -19,6 +19,9 @@ public class TableException extends IOException {
     public static final String SEE_LOG =
             "The node's log has the error. If it comes from the application's code, pass it on to its developer.";
 
+    private static final String WRONG_PATH = "a file or directory is missing, or is not of the right type. The node's log has its path."
+                + " If its volume is mounted and nobody has removed it, pass the error on to the application's developer.";
+
     private static final long serialVersionUID = 1L;
     private static final int MAX_QUOTED_CHARS = 120;
 
@@ -45,10 +48,15 @@ public class TableException extends IOException {
      */
     public static String explain(String what, Throwable failure) {
         IoCause cause = IoCause.of(failure);
-        String file = failure instanceof FileSystemException ? "The node's log has the path" : "";
-        return describe(
-                failure,
-                cause == IoCause.UNKNOWN ? Sentences.join(what, SEE_LOG) : Sentences.join(cause.explain(what), file));
+        if (cause == IoCause.UNKNOWN) {
+            return describe(failure, Sentences.join(what, SEE_LOG));
+        }
+        // The usual remedy is to correct a path, but here the application has chosen it.
+        if (cause == IoCause.MISSING || cause == IoCause.NOT_DIRECTORY || cause == IoCause.IS_DIRECTORY) {
+            return describe(failure, what + ": " + WRONG_PATH);
+        }
+        String path = failure instanceof FileSystemException ? "The node's log has the path" : "";
+        return describe(failure, Sentences.join(cause.explain(what), path));
     }
 
     /**

@@ -12,7 +12,7 @@ import dev.outrigger.text.Sentences;
 /** Tells the operator which file of a backup a restore cannot use, and what to do. The details of the damage are in the log. */
 final class DamageText {
 
-    private static final String REMEDY =
+    static final String REMEDY =
             "Restore another backup, or put an intact copy of the file at the location and try again.";
 
     private DamageText() {}

@@ -231,7 +231,7 @@ public final class RestorePlanner {
                 requireRestorable(target);
             }
             PlannedTable planned = PlannedTable.of(source.name(), target, state, source.shardIds(), source.rawBytes());
-            tables.add(noTable.map(why -> planned.skipped("The directory of this name is no table on this node, and stays as it is: " + why + ". To get the data, restore the table under another name, with rename in the request."))
+            tables.add(noTable.map(why -> planned.skipped("The directory of this name is no table on this node, and stays as it is: " + why + ". If you need its data, restore the table under another name, with rename in the request."))
                     .orElse(planned));
         }
         return tables;

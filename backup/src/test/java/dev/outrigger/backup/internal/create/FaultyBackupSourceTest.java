@@ -255,7 +255,9 @@ class FaultyBackupSourceTest {
                         shard(1, new ShardFile("b", 1, () -> {
                             throw new NoSuchFileException("/secret/place");
                         }))),
-                UNREADABLE);
+                "Cannot take or read the snapshot of table bad: a file or directory is missing, or is not"
+                + " of the right type. The node's log has its path."
+                + " If its volume is mounted and nobody has removed it, pass the error on to the application's developer.");
     }
 
     /** A bad block of a mapped file, or a class that is gone because its jar was replaced. The whole backup failed. */

@@ -222,7 +222,7 @@ final class SkippingNode {
     List<String> reasons() {
         return (isMember ? coordinator : control)
                 .messages().stream()
-                        .filter(line -> line.startsWith("reads every file"))
+                        .filter(line -> line.startsWith("The backup reads every file"))
                         .toList();
     }
 

@@ -137,7 +137,7 @@ final class SampleDocuments {
                 new Malformed("\"shards\":[{", "\"fewer\":[{", "shards: missing; it must be an array of objects"),
                 new Malformed("\"sha256\":\"" + A, "\"sha256\":\"A" + A.substring(1), "sha256: 'Aaaa"),
                 new Malformed("\"sha256\":\"" + A, "\"sha256\":\"a" + A, "64 hexadecimal digits"),
-                new Malformed("\"name\":\"users/2\"", "\"name\":\"\"", "table: ''; it must be 1 to 96 bytes"),
+                new Malformed("\"name\":\"users/2\"", "\"name\":\"\"", "table: ''; it must be 1 to 96 characters"),
                 new Malformed("\"node\":\"n1\"", "\"edon\":\"n1\"", "node: missing; it must be a text"),
                 new Malformed("\"raw_bytes\":2048", "\"raw_bytes\":2048.5", "raw_bytes: "),
                 new Malformed("\"raw_bytes\":2048", "\"raw_bytes\":\"2048\"", "raw_bytes: a text"));

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A host that violates the contract of {@link RestoreTarget}. */
 class FaultyRestoreTargetTest {
 
+    private static final String WRONG_PATH = "Cannot download table orders to this node: a file or directory is missing";
+
     @TempDir
     Path directory;
 
@@ -107,9 +109,16 @@ class FaultyRestoreTargetTest {
     }
 
     private void assertOrdersFails(RestoreTarget target) throws Exception {
+        assertOrdersFails(
+                "The application could not close table orders, or put its restored files in place and open them. "
+                        + TableException.SEE_LOG,
+                target);
+    }
+
+    private void assertOrdersFails(String error, RestoreTarget target) throws Exception {
         List<RestoredTable> tables = run(target, 2);
         assertThat(tables).extracting(RestoredTable::status).containsExactly("failed", "completed");
-        assertThat(tables.get(0).error()).contains("The application could not close table orders, or put its restored files in place and open them. " + TableException.SEE_LOG);
+        assertThat(tables.get(0).error().orElseThrow()).contains(error);
         assertThat(fixture.contents(RestoreFixture.ORDERS)).isEqualTo(fixture.before.get(RestoreFixture.ORDERS));
         fixture.assertOldOrNew("after a lie", backup);
     }
@@ -184,7 +193,8 @@ class FaultyRestoreTargetTest {
 
     @Test
     void aTableWithOneDirectoryForTwoShardsNeverGoesLive() throws Exception {
-        assertOrdersFails(new ForwardingTarget() {
+        // The shards are written at the same time, so the step in which they clash varies.
+        assertOrdersFails("developer.", new ForwardingTarget() {
             @Override
             public Path stage(RestoreId restore, TableName table, int shard) throws Exception {
                 return super.stage(restore, table, 0);
@@ -198,7 +208,7 @@ class FaultyRestoreTargetTest {
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         Files.writeString(elsewhere.resolve("precious"), "precious");
         Path link = Files.createSymbolicLink(directory.resolve("link"), elsewhere);
-        assertOrdersFails(new ForwardingTarget() {
+        assertOrdersFails(WRONG_PATH, new ForwardingTarget() {
             @Override
             public Path stage(RestoreId restore, TableName table, int shard) throws Exception {
                 return table.equals(RestoreFixture.ORDERS) ? link : super.stage(restore, table, shard);
@@ -209,7 +219,7 @@ class FaultyRestoreTargetTest {
 
     @Test
     void aMissingStagingDirectoryFailsTheTable() throws Exception {
-        assertOrdersFails(new ForwardingTarget() {
+        assertOrdersFails(WRONG_PATH, new ForwardingTarget() {
             @Override
             public Path stage(RestoreId restore, TableName table, int shard) throws Exception {
                 return table.equals(RestoreFixture.ORDERS)
@@ -315,7 +325,7 @@ class FaultyRestoreTargetTest {
         };
         assertThatThrownBy(() -> run(target, 1, RestoreMode.FAIL_IF_EXISTS))
                 .isInstanceOf(UnknownTableStateException.class)
-                .hasMessage("the host cannot tell whether table orders exists");
+                .hasMessage("The application cannot tell whether table orders exists. " + TableException.SEE_LOG);
         assertThat(fixture.run(FaultInjector.none()))
                 .extracting(RestoredTable::status)
                 .containsExactly("completed", "completed");

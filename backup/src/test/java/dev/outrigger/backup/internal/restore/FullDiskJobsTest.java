@@ -84,8 +84,7 @@ class FullDiskJobsTest {
                         .extracting(ManifestTable::status)
                         .containsExactly(TableStatus.FAILED, TableStatus.COMPLETED);
                 assertThat(outcome.tables().get(0).error().orElseThrow())
-                        .startsWith("Cannot write to ")
-                        .contains(": the disk is full.");
+                        .contains("shard-0-large-b1.tar.zst: the disk is full. Enlarge the disk");
                 assertThat(new StoredBackup(store, ID).names())
                         .containsExactly(
                                 "b1-cluster-metadata.json", "little-b1-metadata.json", "shard-0-little-b1.tar.zst");

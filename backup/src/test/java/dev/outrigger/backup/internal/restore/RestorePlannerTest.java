@@ -196,12 +196,11 @@ class RestorePlannerTest {
     @Test
     void aMissingOrTruncatedFileIsReported() throws Exception {
         ObjectName file = new ObjectName("shard-0-users-b1.tar.zst");
-        byte[] content = sharedStore.read(file).orElseThrow().readAllBytes();
         sharedStore.delete(file);
-        assertRefused(overwrite(), Reason.UNUSABLE, "file: " + file + " is missing");
+        assertRefused(overwrite(), Reason.UNUSABLE, "The file " + file + " of backup b1 is missing. " + DamageText.REMEDY);
         sharedStore.putIfAbsent(file, new byte[3]);
         assertRefused(
-                overwrite(), Reason.UNUSABLE, "file: " + file + " has 3 bytes, but was written with " + content.length);
+                overwrite(), Reason.UNUSABLE, "The file " + file + " of backup b1 is damaged. " + DamageText.REMEDY);
     }
 
     @Test

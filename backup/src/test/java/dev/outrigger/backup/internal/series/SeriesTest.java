@@ -165,7 +165,7 @@ class SeriesTest {
 
         assertThatThrownBy(() -> location.attempt(store, "node-1", "b1").run())
                 .isInstanceOf(BackupConflictException.class)
-                .hasMessageContaining("is missing");
+                .hasMessageContaining("was removed from or changed at the location");
 
         assertThat(location.listedIds()).isEmpty();
         assertThat(pieces()).isEmpty();
