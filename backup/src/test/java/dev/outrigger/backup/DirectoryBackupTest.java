@@ -553,7 +553,7 @@ class DirectoryBackupTest {
             String reason = "Table 'users' cannot be replaced, since '" + volume + "' is a mount point";
             HealthResult atStart = sidecar.checks.get("backup-tables").check();
             assertThat(atStart.status()).isEqualTo(HealthStatus.DEGRADED);
-            assertThat(atStart.message()).contains("A restore would fail. " + reason);
+            assertThat(atStart.message()).contains("A restore would fail. " + reason + ".");
 
             assertThat(warningsOf(backUp("b1"))).singleElement().asString().startsWith(reason);
             assertThat(post("/restore?dry_run=metadata", "b1", ",\"restore_mode\":\"overwrite\""))

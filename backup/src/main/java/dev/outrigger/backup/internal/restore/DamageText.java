@@ -3,10 +3,9 @@ package dev.outrigger.backup.internal.restore;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.text.Sentences;
 
 /** Tells the operator which file of a backup a restore cannot use, and what to do. The details of the damage are in the log. */
@@ -36,8 +35,8 @@ final class DamageText {
     /** Describes a file that the store does not return, which may be intact. */
     static String of(BackupId backup, FailedReadException failure) {
         return Sentences.join(
-                "The store returns other files, but not the file " + failure.file() + " of backup " + backup.clientId()
-                        + ". Repair that file, or restore another backup",
-                failure.getCause() instanceof StoreException store ? store.reason() : "");
+                "The store does not return one file of backup " + backup.clientId() + ", although it returns others",
+                BackupFile.sentence(failure.reason()),
+                "If that file cannot be repaired, restore another backup");
     }
 }

@@ -76,7 +76,7 @@ class ChangedImmutableFileTest {
         assertThat(written).hasSize(2).first().asString().contains(RECORD);
         assertThat(node.control.messages())
                 .contains("The immutable file a of table t, shard 0, has changed since backup b1."
-                        + " The backup stores what the disk has now. Check the disk");
+                        + " The backup stores what the disk has now. Check the disk.");
     }
 
     @Test
