@@ -106,7 +106,7 @@ class ChangedFileReportTest {
                         + " Then make a new backup, and send DELETE /api/v1/changed-files/orders" + AT + "&version="
                         + firstRecord().string("version")
                         + ". That lets retention delete the earlier backups, which may have the only sound copy."
-                        + " Until then, each backup reads the whole table";
+                        + " Until then, each backup reads the whole table.";
         assertThat(operator.upkeep()).isEqualTo(report);
         node.restart();
         assertThat(operator.upkeep()).isEqualTo(report);

@@ -109,7 +109,7 @@ record Operator(TestNode node, String location) {
         HealthResult result = node.sidecar.checks.get("backup-upkeep").check();
         return result.status() == HealthStatus.HEALTHY
                 ? ""
-                : result.message().orElseThrow() + ". " + result.action().orElseThrow();
+                : result.message().orElseThrow() + " " + result.action().orElseThrow();
     }
 
     /** Returns a field of each backup in the list, by its id. */

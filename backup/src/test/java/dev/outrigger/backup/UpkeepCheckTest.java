@@ -202,7 +202,7 @@ class UpkeepCheckTest {
         node.store().replace(new ObjectName("b1-cluster-metadata.json"), new byte[1]);
         node.restart();
 
-        assertThat(check()).contains("damaged backups", "cannot read backup b1");
+        assertThat(check()).contains("damaged backups", "of backup b1 is damaged");
     }
 
     @Test

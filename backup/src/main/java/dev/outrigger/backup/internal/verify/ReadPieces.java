@@ -77,8 +77,8 @@ final class ReadPieces implements AutoCloseable {
         } catch (IOException e) {
             close();
             if (!(e instanceof ClosedByInterruptException)) {
-                control.log(IoCause.of(e).explain("The verification reads shared files again for each backup, since it cannot"
-                        + " write its list to the state directory"));
+                control.log("The verification reads shared files again for each backup, since it cannot write its list to the"
+                        + " state directory: " + IoCause.of(e).clause() + ". Check that directory and its free space.");
             }
             return true;
         }

@@ -130,7 +130,7 @@ class ManifestCodecTest {
                         new Malformed("\"raw_bytes\":2048", "\"raw_bytes\":" + Long.MAX_VALUE, "a number is malformed or too large"),
                         new Malformed("\"bytes\":20", "\"bytes\":" + Long.MAX_VALUE, "a number is malformed or too large"),
                         new Malformed("]}]}", "]}]} {}", "something follows the object"),
-                        new Malformed("]}]}", "]}]", "malformed"),
+                        new Malformed("]}]}", "]}]", "the document ends before"),
                         new Malformed(SampleDocuments.MANIFEST, "", "JSON: empty"),
                         new Malformed(SampleDocuments.MANIFEST, "[]", "JSON: an array in place of an object")));
     }
@@ -144,7 +144,7 @@ class ManifestCodecTest {
     @Test
     void aDocumentThatIsTooLargeIsRefused() {
         byte[] large = (SampleDocuments.MANIFEST + " ".repeat(ManifestCodec.MAX_BYTES)).getBytes(UTF_8);
-        assertRefused(CODEC, large, "bytes; it must be <= 16777216");
+        assertRefused(CODEC, large, "more than the limit of 16777216");
     }
 
     @Test
@@ -165,11 +165,11 @@ class ManifestCodecTest {
                 signed.replace(member, member + ",\"x\":1"),
                 signed.replace(member, member.replace("\":\"", "\": \"")),
                 signed.replace(member, member.substring(0, member.length() - 2) + "\""),
-                signed.replace(member, ",\"signature\":null"),
                 signed.replace(member, ",\"signature\":\"\""));
         for (String document : misplaced) {
             assertRefused(SIGNING, document.getBytes(UTF_8), WRONG);
         }
+        assertRefused(SIGNING, signed.replace(member, ",\"signature\":null").getBytes(UTF_8), UNSIGNED);
         assertRefused(SIGNING, signed.replace("\"t0\"", "\"t1\"").getBytes(UTF_8), WRONG);
         assertRefused(
                 SIGNING, signed.replace(",\"signature\"", " ,\"signature\"").getBytes(UTF_8), WRONG);

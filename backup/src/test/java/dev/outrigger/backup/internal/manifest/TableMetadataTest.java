@@ -120,7 +120,7 @@ class TableMetadataTest {
         String large = "\"" + "a".repeat(TableMetadata.MAX_BYTES) + "\"";
         assertThatThrownBy(() -> metadata(large).encode())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("it must be <= 16777216");
+                .hasMessageContaining("more than the limit of 16777216");
     }
 
     static Stream<Malformed> malformed() {

@@ -73,7 +73,7 @@ class ReadPiecesTest {
             pass(pieces, MANY);
 
             assertThat(pieces.begin().claim(piece(0))).isTrue();
-            assertThat(control.messages()).singleElement().asString().startsWith("shared pieces are read again");
+            assertThat(control.messages()).singleElement().asString().contains("reads shared files again");
         }
     }
 
