@@ -39,6 +39,9 @@ public final class UpkeepCheck implements HealthCheck {
     /** Enough for a small directory, and well below the timeout of the check. The next call has the result of a slower survey. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
+    /** With the closing sentence, this is below the length at which the action of a result is cut. */
+    private static final int MAX_ACTION_CHARS = 950;
+
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final JobServices services;
@@ -96,8 +99,21 @@ public final class UpkeepCheck implements HealthCheck {
         HealthResult result = stoppages.isEmpty()
                 ? HealthResult.healthy()
                 : HealthResult.unhealthy(Sentences.join(stoppages.stream().map(Stoppage::cause).toArray(String[]::new)))
-                        .withAction(Sentences.join(stoppages.stream().map(Stoppage::remedy).distinct().toArray(String[]::new)));
+                        .withAction(action(stoppages));
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
+    }
+
+    /** Returns as many whole remedies as an action can have. A cut would break the requests that they name. */
+    private static String action(List<Stoppage> stoppages) {
+        String action = "";
+        for (String remedy : stoppages.stream().map(Stoppage::remedy).distinct().toList()) {
+            String longer = Sentences.join(action, remedy);
+            if (!action.isEmpty() && longer.length() > MAX_ACTION_CHARS) {
+                return Sentences.join(action, "The check then names the next step.");
+            }
+            action = longer;
+        }
+        return action;
     }
 
     /** Also repeats retention that has failed. */

@@ -77,6 +77,7 @@ final class ToolException extends RuntimeException {
                 .replace(", the AWS profile or S3Settings.credentials", " or the AWS profile")
                 .replace(" and the other s3- settings", " and s3-region")
                 .replace("s3-kms-key, or the bucket's default key,", "which the backup is encrypted")
+                .replace("Create it, or correct", "Correct")
                 .replace("The log has", "The option --verbose shows");
         text = SETTING.matcher(text).replaceAll("--$0");
         if (text.contains("--s3-endpoint")) {

@@ -168,7 +168,7 @@ class InterruptedRestoreTest extends RestoreTestBase {
         write("orders/a.txt", "old");
         killAt("complete orders"::equals, "b1 --replace");
         Path record = data(".outrigger/tool-restore");
-        assertThatIOException().isThrownBy(() -> openNode(false)).withMessageEndingWith("by deleting " + record);
+        assertThatIOException().isThrownBy(() -> openNode(false)).withMessageEndingWith("by deleting " + record + ".");
 
         Files.delete(record);
         openNode(false).close();

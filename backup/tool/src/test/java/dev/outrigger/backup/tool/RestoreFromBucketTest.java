@@ -61,7 +61,7 @@ class RestoreFromBucketTest extends ChoiceTestBase {
 
     @Test
     void aMissingBucketOrAnOutageIsNoEmptyLocation() {
-        tool(FROM_BUCKET.replace("//backups", "//absent")).failed(ExitCode.STORE, "the bucket does not exist");
+        tool(FROM_BUCKET.replace("//backups", "//absent")).failed(ExitCode.STORE, "404", "Check that the bucket exists", "--s3-endpoint");
         bucket.close();
         tool(FROM_BUCKET).failed(ExitCode.STORE, "connect");
     }

@@ -222,7 +222,7 @@ class RestoreTest extends RestoreTestBase {
         backups.backup("failed", ManifestTable.failed(new TableName("orders"), "no snapshot"));
 
         restore("empty --if-any-backup").failed(ExitCode.NOT_FOUND, "Backup empty has no table");
-        restore("failed").failed(ExitCode.NOT_FOUND, "backup failed has no table");
+        restore("failed").failed(ExitCode.NOT_FOUND, "Backup failed has no table");
     }
 
     @Test
