@@ -17,6 +17,9 @@ public final class Releases {
     /** The releases that lack the lists and samples that 0.4.0 has added. */
     public static final Set<String> BEFORE_0_4 = Set.of("136167b", "07925c29", "114be704");
 
+    /** The releases that lack the lists and samples that 0.5.0 has added. */
+    public static final Set<String> BEFORE_0_5 = Set.of("136167b", "07925c29", "114be704", "4c2ef30a", "959f1246");
+
     private Releases() {}
 
     /** Returns the names of all releases but the earlier ones. */
