@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.MetricFacts;
 import dev.outrigger.testing.ReleasedFacts;
 import dev.outrigger.testing.Releases;
 import dev.outrigger.testing.Running;
@@ -15,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -87,11 +89,21 @@ class ReleasedAgentTest {
         InetSocketAddress address = ConfiguredSidecar.address(read(""));
         facts.add("the default address is " + address.getHostString());
         facts.add("the default port is " + address.getPort());
+        List.of("9404:a.yml", "127.0.0.1:9404:a.yml", "[::1]:9404:a.yml", "a.yml").forEach(this::addExporterArgument);
 
         SETTINGS.assertKeptIn(facts, Releases.BEFORE_0_4);
         assertThat(AgentSettings.NAMES)
                 .as("each setting needs a value in this test")
                 .allMatch(name -> VALUES.lines().anyMatch(line -> line.startsWith(name.replace('*', 'a') + " ")));
+    }
+
+    private void addExporterArgument(String argument) {
+        Settings settings = read(argument);
+        // Without a port in the argument, the exporter opens none.
+        for (String name : argument.contains(":") ? List.of("address", "port", "exporter-config") : List.of("exporter-config")) {
+            String value = settings.read(name, "", text -> text).orElseThrow();
+            facts.add("the argument " + argument + " sets " + name + " to " + value);
+        }
     }
 
     private static void assertAccepted(String name, String value) {
@@ -169,18 +181,40 @@ class ReleasedAgentTest {
     }
 
     @Test
-    void eachCaseEndsWithItsReleasedExitCode() throws IOException {
+    void eachReleasedMetricThatComesWithAFileOfTheExporterIsServed(@TempDir Path directory) throws IOException {
+        Path yaml = Files.writeString(directory.resolve("rules.yml"), "includeObjectNames: ['none:*']");
+        try (OpsSidecar sidecar = ConfiguredSidecar.builder(read("port=0,exporter-config=" + yaml))
+                .drainDelay(Duration.ZERO)
+                .start()) {
+            MetricFacts.of(Answer.of(sidecar.address().getPort(), "/metrics").body()).stream()
+                    .filter(fact -> fact.startsWith("metric jmx_"))
+                    .forEach(facts::add);
+        }
+
+        assertThat(facts).isNotEmpty();
+        MetricFacts.list("agent").assertKeptIn(facts, Releases.BEFORE_0_5);
+    }
+
+    @Test
+    void eachCaseEndsWithItsReleasedExitCode(@TempDir Path directory) throws IOException {
+        Path good = Files.writeString(directory.resolve("good.yml"), "rules: []");
+        Path bad = Files.writeString(directory.resolve("bad.yml"), "rules: [");
         addEnd("a start with an unknown setting", 2, Premain.class, "main-class=any,port=0,no-such-setting=1");
         addEnd("printing a preset", 0, Launcher.class, "kafka");
         addEnd("printing an unknown preset", 2, Launcher.class, "no-such-preset");
+        addEnd("a start with the exporter's argument and a bad file", 2, Premain.class, "127.0.0.1:0:" + bad);
+        addEnd("checking a good file", 0, Launcher.class, "check", good.toString());
+        addEnd("checking a bad file", 2, Launcher.class, "check", bad.toString());
 
         EXIT_CODES.assertKeptIn(facts, Releases.BEFORE_0_4);
     }
 
-    private void addEnd(String situation, int code, Class<?> program, String argument) {
+    private void addEnd(String situation, int code, Class<?> program, String... arguments) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Running.Outcome end = Running.toEnd(
-                List.of(java, "-cp", System.getProperty("java.class.path"), program.getName(), argument), "");
+        List<String> command = new ArrayList<>(List.of(
+                java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), program.getName()));
+        command.addAll(List.of(arguments));
+        Running.Outcome end = Running.toEnd(command, "");
         assertThat(end.code()).as(end.output()).isEqualTo(code);
         facts.add(situation + " ends with exit code " + code);
     }

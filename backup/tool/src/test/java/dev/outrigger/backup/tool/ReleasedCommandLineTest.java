@@ -185,6 +185,10 @@ class ReleasedCommandLineTest extends ToolTestBase {
         for (String options : List.of("--writer node-1", "empty", "part", "part --replace", "part --if-empty")) {
             addFields("restore partial --to data " + options);
         }
+        new TestBackups(home.resolve("none/below")).small("other");
+        addFields("restore none --writer node-1 --to above");
+        backups.backup("whole", backups.table("whole", "t", 1));
+        addFields("restore backups whole --signing-key-file key --to signed");
         addFields("tool --no-such-option");
         backups.location = "s3://backups";
         backups.lockedUntil = LOCKED_UNTIL;
