@@ -78,7 +78,7 @@ class AgentSettingsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             kafka                                | option 'kafka' has no value. Write name=value
             prot=1                               | Did you mean port?
-            port=1,port=2                        | 'port' twice
+            port=1,port=2                        | 'port' is given twice
             port=                                | port: '' (expected: 0 to 65535)
             preset=kafak                         | preset: 'kafak' (expected: kafka,
             config=missing.properties            | settings file missing.properties: it does not exist
@@ -118,18 +118,18 @@ class AgentSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Uptime                 | == -1, -2,   | -1 or -2
-            Uptime                 | <0           | < 0
-            Uptime                 | <= 0.5       | <= 0.5
-            Uptime                 | > 9999999999 | > 9999999999
-            Uptime                 | >=9999999999 | >= 9999999999
-            BootClassPathSupported | != false     | not false
-            VmName                 | a b , "c, d" | a b or c, d
+            Uptime                 | == -1, -2,   | be -1 or -2
+            Uptime                 | <0           | be < 0
+            Uptime                 | <= 0.5       | be <= 0.5
+            Uptime                 | > 9999999999 | be > 9999999999
+            Uptime                 | >=9999999999 | be >= 9999999999
+            BootClassPathSupported | != false     | not be false
+            VmName                 | a b , "c, d" | be a b or c, d
             """)
     void aComparisonIsReadAsPeopleTypeIt(String attribute, String comparison, String expected) {
         try (OpsSidecar sidecar = withCheck(attribute, comparison, "unready").start()) {
             await().untilAsserted(() ->
-                    assertThat(get(sidecar, "/ready")).contains("(expected: " + expected + ")", "\"action\":\"Wait\""));
+                    assertThat(get(sidecar, "/ready")).contains(", but must " + expected + ".", "\"action\":\"Wait\""));
             assertThat(sidecar.notReadyReasons()).containsExactly("check:my-jvm");
         }
     }
