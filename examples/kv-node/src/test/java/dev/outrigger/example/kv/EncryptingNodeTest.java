@@ -39,7 +39,7 @@ class EncryptingNodeTest {
     @Test
     void thePrivateKeyIsNeededOnlyForTheRestoreAndEarlierKeysStillWork() throws IOException {
         try (NodeProcess node = start("old", FIRST, "old")) {
-            assertThat(node.log()).contains("identity file: " + identity + ": No such file");
+            assertThat(node.log()).contains(identity + " (identity file): it does not exist");
             assertThat(ask(node, "SET greeting hello")).isEqualTo("+OK");
             assertThat(node.post("/api/v1/backup", request("")).statusCode()).isEqualTo(200);
             assertThat(root.toFile().list()).anyMatch(name -> name.endsWith(".tar.zst.age"));
@@ -94,9 +94,9 @@ class EncryptingNodeTest {
                 "OUTRIGGER_BACKUP_IDENTITY_FILE=" + identity)) {
             assertThat(node.post("/api/v1/backup", request("")).statusCode()).isEqualTo(200);
 
-            assertThat(restore(node).body()).contains(identity + ": too long", FIRST.recipient());
+            assertThat(restore(node).body()).contains(identity + " (backup-identity-file): it has more than 1 MiB", FIRST.recipient());
             await().untilAsserted(
-                            () -> assertThat(node.get("/api/v1/status").body()).contains(identity + ": too long"));
+                            () -> assertThat(node.get("/api/v1/status").body()).contains(identity + " (backup-identity-file): it has more than 1 MiB"));
         }
     }
 
