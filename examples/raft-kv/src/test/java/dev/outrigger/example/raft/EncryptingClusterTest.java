@@ -51,7 +51,7 @@ class EncryptingClusterTest {
                 cluster.awaitReady(member);
                 assertThat(content(cluster.resp(member))).isEqualTo(monday);
                 assertThat(cluster.log(member))
-                        .contains(identity + ": No such file")
+                        .contains("Cannot read " + identity + " (", "): it does not exist")
                         .doesNotContain("AGE-SECRET-KEY");
             }
         }
