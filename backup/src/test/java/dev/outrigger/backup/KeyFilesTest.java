@@ -102,7 +102,7 @@ class KeyFilesTest {
         assertUnusable(file.toString(), "typing error", "line 3");
         String verification =
                 new Operator(node, TestNode.TEST_LOCATION).verify("b1").string("id");
-        assertThat(node.get("/jobs/" + verification)).contains("nothing was decrypted", file.toString(), "line 3");
+        assertThat(node.get("/jobs/" + verification)).contains("Nothing was decrypted", file.toString(), "line 3");
 
         Files.writeString(file, ONLINE.identity(), UTF_16LE);
         assertUnusable(file.toString(), "UTF-16 without a byte order mark");
@@ -278,7 +278,7 @@ class KeyFilesTest {
 
     @Test
     void keysThatDoNotFitTogetherNameTheSetting() {
-        assertThatThrownBy(() -> startWith(SIGNING, "none")).hasMessageContainingAll("signing key: none", SIGNING);
+        assertThatThrownBy(() -> startWith(SIGNING, "none")).hasMessageContainingAll("need a signing key", SIGNING);
         assertThatThrownBy(() -> start(builder -> encryptingTo(ONLINE)
                         .apply(builder)
                         .policy(BackupPolicy.at(TEST_LOCATION).proveAt("02:00"))))
