@@ -4,6 +4,7 @@ import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
