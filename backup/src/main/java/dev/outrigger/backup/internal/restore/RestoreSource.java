@@ -15,7 +15,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -23,8 +22,6 @@ import java.nio.file.Path;
 
 /** Reads the backup of a restore or rehearsal, and reports each file that is damaged or in doubt. Safe for use by many threads. */
 record RestoreSource(RestoreContext context, BackupRepository repository, BackupId backup) {
-
-    private static final Log LOG = Log.of("outrigger.backup");
 
     /** Reads the metadata of a table. */
     TableMetadata metadata(ManifestTable table) throws IOException, BadManifestException {
@@ -47,7 +44,6 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
         } catch (BadManifestException | CorruptArchiveException e) {
             String reason = String.valueOf(e.getMessage());
             report(shard.file(), reason);
-            LOG.warn("The file {} of backup {} cannot be restored: {}", shard.file().name(), backup, reason);
             throw new CorruptArchiveException(DamageText.of(backup, shard.file(), reason), e);
         } catch (FailedReadException e) {
             throw unread(shard.file(), e);

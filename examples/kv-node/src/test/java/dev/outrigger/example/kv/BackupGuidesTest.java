@@ -127,7 +127,7 @@ class BackupGuidesTest {
 
             assertThat(client.get("/ready").statusCode()).isEqualTo(503);
             assertThat(client.get("/api/v1/status").body())
-                    .contains("gate:backup-tables", "A backup has closed table data", "restore the table");
+                    .contains("gate:backup-tables", "A backup has closed table data", "Restore the table only if");
             String overwrite = request("first", ",\"restore_mode\":\"overwrite\"");
             assertThat(client.send("POST", "/api/v1/restore", overwrite).statusCode())
                     .isEqualTo(202);
