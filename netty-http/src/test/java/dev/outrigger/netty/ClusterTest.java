@@ -127,8 +127,8 @@ final class ClusterTest {
             assertThat(leave.statusCode()).isEqualTo(409);
             assertThat(leave.body()).isEqualTo("""
                     {"error":"This node cannot leave safely now: quorum_loss. If this node stops, some shards lose their majority and \
-                            cannot accept writes or elect a leader. Do not stop this node. First start the other members that hold \
-                            these shards.","status":409,"request_id":"r1"}""");
+                    cannot accept writes or elect a leader. Do not stop this node. First start the other members that hold \
+                    these shards.","status":409,"request_id":"r1"}""");
             assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(200);
 
             cluster.others();
@@ -338,7 +338,8 @@ final class ClusterTest {
             await().until(() -> connectivity(sidecar)
                     .contains("{\"name\":\"c:1\",\"kind\":\"peer\","
                             + "\"url\":\"http://127.0.0.1:1\",\"status\":\"offline\",\"latency_ms\":null,"
-                            + "\"last_success\":null,\"message\":\"Connection refused\","));
+                            + "\"last_success\":null,\"message\":\"The member does not answer, because the connection is"
+                            + " refused. Start the member."));
             assertThat(connectivity(sidecar))
                     .startsWith("{\"status\":\"unhealthy\",\"clients\":[{\"name\":\"postgres\",\"kind\":\"dependency\","
                             + "\"url\":\"jdbc:postgresql://db/shop\",\"status\":\"offline\",\"latency_ms\":null,"

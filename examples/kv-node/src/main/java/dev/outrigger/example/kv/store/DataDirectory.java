@@ -162,7 +162,8 @@ public final class DataDirectory implements AutoCloseable {
             return "its path does not exist. Check --data, and that the volume is mounted.";
         }
         String reason = e instanceof FileSystemException failed ? failed.getReason() : e.getMessage();
-        return "the system reports \"" + reason + "\". Check --data, and that its disk has space and is mounted for writing.";
+        return "the system reports \"" + (reason == null ? e : reason)
+                + "\". Check --data, and that its disk has space and is mounted for writing.";
     }
 
     private static final class InUseException extends IOException {

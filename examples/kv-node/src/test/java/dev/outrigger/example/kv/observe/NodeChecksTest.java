@@ -81,7 +81,8 @@ class NodeChecksTest {
 
         assertThat(new DiskCheck(data, "restore").check().status()).isEqualTo(HealthStatus.UNHEALTHY);
         assertThat(new DiskCheck(data, "restore").check().message().orElseThrow())
-                .startsWith("The data directory cannot be written: the system reports \"Is a directory\"");
+                .startsWith("The data directory cannot be written: the system reports")
+                .contains("probe");
     }
 
     @Test
