@@ -5,7 +5,7 @@ import { identity, isAfterLoss, isSuggested, isOwn, path, properties, size, some
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { follow, withDuration } from './job.js';
-import { bytes, count, dateTime, duration, sentence } from './text.js';
+import { bytes, count, dateTime, duration } from './text.js';
 
 /** @typedef {import('./catalog.js').Backup} Backup */
 /** @typedef {import('./catalog.js').State} State */
