@@ -144,9 +144,9 @@ class RuleFamiliesTest {
         assertThat(beans.samples()).containsExactly("c 3");
         assertThat(beans.scrape()).contains(errors(4), "\njmx_scrape_error 0\n");
         assertThat(log.lines()).hasSize(2);
-        assertThat(log.lines().get(0)).startsWith("WARN jmx f.yml:1 (");
+        assertThat(log.lines().get(0)).startsWith("WARN jmx f.yml:1: ");
         assertThat(cause(0)).startsWith("2 samples are lost, such as that of m<type=M><>A1. ");
-        assertThat(log.lines().get(1)).startsWith("WARN jmx f.yml:2 (");
+        assertThat(log.lines().get(1)).startsWith("WARN jmx f.yml:2: ");
     }
 
     @Test
@@ -154,7 +154,7 @@ class RuleFamiliesTest {
         beans.add("m:type=M", "Long", "a".repeat(5_000) + "!", "V", 1);
         beans.serve(rules(rule("Long: (.*)(.*)(.*)\\1a$", "slow").value("1"), rule("<>V", "v")));
         assertThat(beans.scrape()).contains("\nv 1\n", errors(1));
-        assertThat(log.lines()).singleElement().asString().startsWith("WARN jmx f.yml:1 (");
+        assertThat(log.lines()).singleElement().asString().startsWith("WARN jmx f.yml:1: ");
     }
 
     @Test
@@ -162,7 +162,7 @@ class RuleFamiliesTest {
         beans.add("m:type=M", "SomeCount", 1, "some_count", 2);
         beans.serve(rules(JmxRule.builder().attrNameSnakeCase(true)));
         assertThat(beans.samples()).containsExactly("m_M_some_count{_objectname=\"m<type=M><>some_count\"} 1");
-        assertThat(log.lines()).singleElement().asString().contains("f.yml:1 (Two values have the same series)");
+        assertThat(log.lines()).singleElement().asString().contains("jmx f.yml:1: ", "Two values have the same series.");
     }
 
     @Test
@@ -175,8 +175,8 @@ class RuleFamiliesTest {
         assertThat(beans.samples()).containsExactly("jvm_threads 9", "b 2");
         assertThat(beans.scrape()).contains(errors(4), "\njmx_scrape_error 0\n");
         assertThat(log.lines()).hasSize(2);
-        assertThat(log.lines().get(0)).startsWith("WARN jmx f.yml:3 (");
-        assertThat(log.lines().get(1)).startsWith("WARN jmx f.yml:1 (jvm_threads)");
+        assertThat(log.lines().get(0)).startsWith("WARN jmx f.yml:3: ");
+        assertThat(log.lines().get(1)).startsWith("WARN jmx f.yml:1: ");
         assertThat(cause(1)).isEqualTo("Another source serves the metric jvm_threads. Give the rule another name.");
     }
 
@@ -225,7 +225,7 @@ class RuleFamiliesTest {
     }
 
     private String cause(int event) {
-        return log.events().get(event).getThrowableProxy().getMessage();
+        return log.events().get(event).getFormattedMessage().split("left out of the scrape\\. ", 2)[1];
     }
 
     private static String errors(int count) {

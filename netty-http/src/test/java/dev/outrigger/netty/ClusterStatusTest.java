@@ -122,7 +122,7 @@ final class ClusterStatusTest {
         awaitStatus("n1", ALL_IS_WELL);
     }
 
-    /** Waits until n1 shows a fault of n3 as {@code docs/troubleshooting.md} says for another node. */
+    /** Waits until n1 shows a fault of n3 as {@link FaultTable} says for another node. */
     private void awaitOnAnotherNode(String fault) {
         awaitRow(fault, "another node");
     }

@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 
-/** The table of faults in {@code docs/troubleshooting.md}: what a node shows after a fault. */
+/** The table in {@code examples/test-support/faults.md}: what a node shows after a fault. */
 public final class FaultTable {
 
-    /** The time that the page promises. */
+    /** The time that the table states. */
     private static final Duration GOAL = Duration.ofSeconds(10);
 
     private static final int COLUMNS = 9;
@@ -101,7 +101,7 @@ public final class FaultTable {
 
     /** Returns the row of a fault for a node, such as {@code another node}. */
     public static Row row(String fault, String on) {
-        Path page = ProjectFiles.file("docs/troubleshooting.md");
+        Path page = ProjectFiles.file("examples/test-support/faults.md");
         try (Stream<String> lines = Files.lines(page)) {
             return lines.filter(line -> line.startsWith("| " + fault + " | " + on + " |"))
                     .map(FaultTable::parse)

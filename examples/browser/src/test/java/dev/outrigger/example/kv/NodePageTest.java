@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The status page of a single node, what it shows of the faults in {@code docs/troubleshooting.md}, and a restore. */
+/** The status page of a single node, what it shows of the faults in {@code faults.md}, and a restore. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NodePageTest {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The status page of a cluster, and what it shows of the faults in {@code docs/troubleshooting.md}. */
+/** The status page of a cluster, and what it shows of the faults in {@code faults.md}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 @Tag("latency")

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Causes the faults of {@code docs/troubleshooting.md} on a running node, and repairs them as the page says. */
+/** Causes the faults of {@link FaultTable} on a running node, and repairs them as it says. */
 @Tag("latency")
 @Tag("slow")
 final class FaultsTest {

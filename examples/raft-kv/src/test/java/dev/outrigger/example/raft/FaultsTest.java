@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Causes the faults of a cluster that {@code docs/troubleshooting.md} lists, and repairs them as the page says. */
+/** Causes the faults of a cluster that {@link FaultTable} lists, and repairs them as it says. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 @Tag("latency")
