@@ -21,6 +21,9 @@ public class StoreException extends IOException implements ExpectedFailure {
     /** Records of jobs have these words, and earlier releases look for them, in lower case. */
     private static final String NOT_AVAILABLE = STORE + " is not available";
 
+    /** Begins the reason if an upload waits for the node's own disk, for which the store is not to blame. */
+    public static final String NO_PARTS = "This node cannot keep parts of uploads in its state directory";
+
     /** What a failure means for the next attempt. */
     public enum Kind {
         /** The failure can pass by itself, so a job waits. */
@@ -81,14 +84,14 @@ public class StoreException extends IOException implements ExpectedFailure {
 
     /** Returns the {@linkplain #reason reason} for clients. If the failure of the store can pass, a sentence before it says so. */
     public String describe() {
-        return kind == Kind.WAIT && subject.equals(STORE)
+        return kind == Kind.WAIT && subject.equals(STORE) && !reason.contains(NO_PARTS)
                 ? Sentences.join("For now, " + NOT_AVAILABLE, reason)
                 : Sentences.join(reason);
     }
 
     /** Tells whether the error of a job {@linkplain #describe describes} a failure that can pass. */
     public static boolean describesWait(String error) {
-        return error.contains(NOT_AVAILABLE);
+        return error.contains(NOT_AVAILABLE) || error.contains(NO_PARTS);
     }
 
     /** Returns whether waiting does not help. */
@@ -133,6 +136,10 @@ public class StoreException extends IOException implements ExpectedFailure {
             InterruptedIOException interrupted = new InterruptedIOException("interrupted");
             interrupted.initCause(e);
             return interrupted;
+        }
+        if (e instanceof ExplainedException) {
+            String explained = String.valueOf(e.getMessage());
+            return new StoreException(subject, Kind.WAIT, explained, explained, e);
         }
         String reason = e instanceof EOFException && subject.equals(STORE)
                 ? "A download from the store of backups ended early. If that recurs, check the store, and any proxy in front of it."

@@ -19,6 +19,7 @@ import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.internal.task.UnknownTaskException;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
@@ -344,7 +345,7 @@ public final class HttpMemberClient implements MemberClient {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } catch (Exception e) {
-            throw new IOException("the placement of shards is unknown now", e);
+            throw ExplainedException.ofPlacement(e);
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
@@ -109,7 +110,7 @@ final class BackupTables {
         } catch (IOException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new IOException("The application cannot list its tables.", e);
+            throw new ExplainedException(TableException.explain("The application cannot list its tables", e), e);
         }
     }
 

@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.retention.DroppedTables;
 import dev.outrigger.backup.internal.retention.Holds;
 import dev.outrigger.backup.internal.retention.WriterBackups;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -375,7 +376,7 @@ public final class Replacement {
             } catch (IOException e) {
                 failures.add(e);
             } catch (RejectedRequestException e) {
-                failures.add(new IOException(e.getMessage(), e));
+                failures.add(new ExplainedException(String.valueOf(e.getMessage()), e));
             }
         }
         if (!failures.isEmpty()) {

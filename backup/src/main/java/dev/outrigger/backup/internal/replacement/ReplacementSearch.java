@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
@@ -107,7 +108,7 @@ public final class ReplacementSearch {
                     replacement.askMembers();
                     search.list();
                 } catch (RejectedRequestException e) {
-                    throw new IOException(e.getMessage(), e);
+                    throw new ExplainedException(String.valueOf(e.getMessage()), e);
                 }
             }
         }

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.MarkerName;
 import dev.outrigger.backup.internal.names.MarkerName.Kind;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -131,7 +132,8 @@ public final class BackupMarkers {
             return Optional.empty();
         }
         return Optional.of(BackupMarker.decode(document.get())
-                .orElseThrow(() -> new IOException(deletion.decision().file() + " is malformed")));
+                .orElseThrow(() -> new ExplainedException("The file " + deletion.decision().file()
+                        + ", which records whether a backup is being deleted, is damaged. Check the store or its disk, and put back an intact copy.")));
     }
 
     /** Returns the marker of a deletion, if it is decided that the deletion happens. */

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationFormatException;
 import dev.outrigger.backup.store.LocationNotAllowedException;
@@ -77,6 +78,9 @@ public final class Repositories implements BackupRepository.Opener {
     public static String describe(IOException failure) {
         if (failure.getCause() instanceof OutOfMemoryError) {
             return ShardThreads.NO_MEMORY;
+        }
+        if (failure instanceof ExplainedException) {
+            return String.valueOf(failure.getMessage());
         }
         return failure instanceof StoreException store
                 ? store.describe()

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.List;
@@ -37,7 +38,8 @@ public final class WriterIndex {
     public static long next(List<IndexEntry> entries) throws IOException {
         long last = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence();
         if (last >= BackupOrigin.MAX_SEQUENCE) {
-            throw new IOException("the index of the writer has reached its last sequence number, " + last);
+            throw new ExplainedException("The index of this writer has reached its last sequence number, " + last
+                    + ". Back up to another location.");
         }
         return last + 1;
     }

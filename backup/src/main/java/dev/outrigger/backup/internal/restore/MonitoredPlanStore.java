@@ -2,7 +2,11 @@ package dev.outrigger.backup.internal.restore;
 
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.store.ExplainedException;
+import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,7 +34,7 @@ public final class MonitoredPlanStore implements PlanStore, AutoCloseable {
 
     @Override
     public List<StoredPlan> list() throws IOException {
-        List<StoredPlan> plans = store.list();
+        List<StoredPlan> plans = call(store::list);
         Map<Version, Boolean> next = new HashMap<>();
         for (StoredPlan plan : plans) {
             Version version = new Version(plan.restore(), plan.version());
@@ -77,17 +81,41 @@ public final class MonitoredPlanStore implements PlanStore, AutoCloseable {
 
     @Override
     public Optional<StoredPlan> read(RestoreId restore) throws IOException {
-        return store.read(restore);
+        return call(() -> store.read(restore));
     }
 
     @Override
     public OptionalLong write(RestoreId restore, long expectedVersion, byte[] content) throws IOException {
-        return store.write(restore, expectedVersion, content);
+        return call(() -> store.write(restore, expectedVersion, content));
     }
 
     @Override
     public void remove(RestoreId restore) throws IOException {
-        store.remove(restore);
+        call(() -> {
+            store.remove(restore);
+            return restore;
+        });
+    }
+
+    @FunctionalInterface
+    private interface Call<T> {
+        T run() throws IOException;
+    }
+
+    /** Without an explanation, a failure of the host's store would be reported as one of the store of backups. */
+    private <T> T call(Call<T> call) throws IOException {
+        try {
+            return call.run();
+        } catch (IOException e) {
+            boolean isInterrupt = e instanceof ClosedByInterruptException || e.getClass() == InterruptedIOException.class;
+            if (isInterrupt || e instanceof StoreException || store instanceof FilePlanStore) {
+                throw e;
+            }
+            throw new ExplainedException(
+                    "The cluster's shared state (PlanStore) does not answer. Check that a majority of the members is"
+                            + " running and can reach each other. The log has the error.",
+                    e);
+        }
     }
 
     /** Closes the store, unless it is that of the host. */

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class RestoreJob {
 
     private RestorePlan plan() throws IOException {
         return plans.read(restore)
-                .orElseThrow(() -> new IOException("The plan of restore " + restore + " is gone, or cannot be read. Request the restore again."));
+                .orElseThrow(() -> new ExplainedException("The plan of restore " + restore + " is gone, or cannot be read. Request the restore again."));
     }
 
     /** Returns the tables that do not exist until this restore brings them back under their own names. */

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.restore;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.PlanStore.StoredPlan;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -69,7 +70,7 @@ public final class RestorePlans {
     /** Stores a new plan, so that the restore continues after a restart. */
     public void create(RestorePlan plan) throws IOException {
         if (store.write(plan.restore(), PlanStore.ABSENT, plan.encode()).isEmpty()) {
-            throw new IOException("The plan store already has a plan with the id of this new restore.");
+            throw new ExplainedException("The plan store already has a plan with the id of this new restore. Repeat the request.");
         }
     }
 
@@ -105,7 +106,7 @@ public final class RestorePlans {
                 return Optional.of(next);
             }
         }
-        throw new IOException("The plan store has rejected " + MAX_ATTEMPTS + " changes of restore " + restore + " in a row. If this goes on, the application's developer must check the versions in its PlanStore.");
+        throw new ExplainedException("The plan store has rejected " + MAX_ATTEMPTS + " changes of restore " + restore + " in a row. If this goes on, the application's developer must check the versions in its PlanStore.");
     }
 
     /**

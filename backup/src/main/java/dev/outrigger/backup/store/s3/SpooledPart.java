@@ -47,7 +47,7 @@ final class SpooledPart extends PartBuffer {
         return failure instanceof StoreException
                 ? new StoreException(
                         Kind.WAIT,
-                        IoCause.of(e).explain("This node cannot keep parts of uploads in its state directory"),
+                        IoCause.of(e).explain(StoreException.NO_PARTS),
                         directory,
                         e)
                 : failure;

@@ -104,9 +104,10 @@ class PartBufferTest {
         assertThatThrownBy(() -> buffers.allocate(Long.MAX_VALUE / 2))
                 .isInstanceOf(StoreException.class)
                 .hasMessageStartingWith(directory.resolve("parts") + ": This node cannot keep parts of uploads")
-                .extracting(e -> ((StoreException) e).reason())
+                .extracting(e -> ((StoreException) e).describe())
                 .asString()
- .startsWith("This node cannot keep parts of uploads in its state directory: ")
+                .startsWith("This node cannot keep parts of uploads in its state directory: ")
+                .matches(StoreException::describesWait)
  .doesNotContain(directory.toString());
     }
 }

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,7 @@ public final class ClusterPlanner {
             requireNoConflict(plan);
             T recorded = job.get();
             if (plans.update(plan.restore(), RestorePlan::activated).isEmpty()) {
-                throw new IOException("the draft of the restore does not exist any more");
+                throw new ExplainedException("The restore has not begun, since its plan was removed while the request was handled. Repeat the request.");
             }
             return recorded;
         } catch (RejectedRequestException | IOException | RuntimeException e) {
@@ -65,7 +66,7 @@ public final class ClusterPlanner {
                 hasReplicas &= !placement.replicas(target, shard).isEmpty();
             }
         } catch (Exception e) {
-            throw new IOException("the placement of shards is unknown now", e);
+            throw ExplainedException.ofPlacement(e);
         }
         if (local.isEmpty()) {
             throw new RejectedRequestException(
