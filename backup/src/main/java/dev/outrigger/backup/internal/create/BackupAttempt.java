@@ -19,6 +19,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
@@ -191,9 +192,7 @@ public final class BackupAttempt {
         try {
             return repository.manifests().read(request.id());
         } catch (BadManifestException e) {
-            throw conflict(Sentences.join(
-                    "a backup whose manifest cannot be read, so choose another backup_id",
-                    String.valueOf(e.getMessage())));
+            throw conflict(Sentences.join("a backup whose manifest cannot be read", e.finding(), "Choose another backup_id"));
         }
     }
 
@@ -316,9 +315,9 @@ public final class BackupAttempt {
             return decided;
         } catch (BadManifestException e) {
             // This writer may have written it. Then the files belong to a committed backup.
-            throw new IOException(
+            throw new ExplainedException(
                     "A manifest with the id of this backup exists and cannot be read, so it is unknown whether"
-                + " the backup is committed.", e);
+                + " the backup is committed. Verify that backup to learn why, and request a new one with another backup_id.", e);
         }
     }
 

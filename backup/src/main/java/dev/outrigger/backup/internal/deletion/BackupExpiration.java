@@ -162,7 +162,7 @@ public final class BackupExpiration {
                     Reason.UNUSABLE,
                     Sentences.join(
                             "Nothing is deleted, since the backups of writer " + selection.writer() + " cannot all be read",
-                            "Check " + e.getMessage(),
+                            String.valueOf(e.getMessage()),
                             "If that manifest is lost for good, delete its backup first"));
         }
         Map<BackupId, String> lastCopies = selection.last() ? Map.of() : Retention.lastCopies(newestFirst);
@@ -223,7 +223,7 @@ public final class BackupExpiration {
     private void reportUnreadBackups(Exception reason) {
         skipped = Optional.of("No retention rule deletes a backup now, since the backups of writer " + context.writer()
                 + " cannot all be read. "
-                + (reason instanceof IOException failure ? Repositories.describe(failure) : "Check " + reason.getMessage()));
+                + (reason instanceof IOException failure ? Repositories.describe(failure) : reason.getMessage()));
         skipped.ifPresent(control::log);
         LOG.warn(
                 "No retention rule deletes a backup now, since the backups of writer {} cannot all be read",

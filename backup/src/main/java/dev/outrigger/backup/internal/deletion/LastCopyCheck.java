@@ -67,7 +67,7 @@ final class LastCopyCheck {
                 require(id, backups);
             }
         } catch (BadManifestException e) {
-            throw lastCopy(id, "it is unknown whether it has the last copy of a table: " + e.getMessage(), "");
+            throw lastCopy(id, "it is unknown whether it has the last copy of a table", String.valueOf(e.getMessage()));
         }
     }
 

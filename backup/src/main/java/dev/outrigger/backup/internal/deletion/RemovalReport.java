@@ -57,7 +57,9 @@ final class RemovalReport {
 
     /** Records that files of a backup stay, because it is not certain that they belong to nobody else. */
     void leftAlone(BackupId id, String reason) {
-        control.log("files of backup " + id + " stay: " + reason);
+        String stay = "files of backup " + id + " stay";
+        // The reason is a clause, or the whole message of a failure.
+        control.log(stay + (reason.endsWith(".") ? ". " : ": ") + reason);
         leftAlone.add(id);
     }
 

@@ -22,7 +22,9 @@ public final class BadManifestException extends Exception implements ExpectedFai
         WRONG_SIGNATURE("Check backup-signing-key-file, in which a final line break counts too."
                 + " Add an earlier key with backup-accept-signing-key-file (acceptSigningKey() in code)."),
         /** Only a later version can read the manifest. */
-        NEWER_FORMAT("Upgrade to the version that has made the backup.");
+        NEWER_FORMAT("Upgrade to the version that has made the backup."),
+        /** The store returns other files, but not this one. Its failure has the remedy. */
+        NOT_RETURNED("");
 
         private final String remedy;
 
@@ -37,17 +39,25 @@ public final class BadManifestException extends Exception implements ExpectedFai
     }
 
     private final Kind kind;
+    private final String finding;
 
     /** Creates an exception that says what is wrong. */
     public BadManifestException(String message) {
         super(message);
         this.kind = Kind.MALFORMED;
+        this.finding = message;
     }
 
     /** Adds the remedy of the kind to the sentences that say what is wrong. */
-    BadManifestException(Kind kind, String reason) {
+    public BadManifestException(Kind kind, String reason) {
         super(Sentences.join(reason, kind.remedy()));
         this.kind = kind;
+        this.finding = reason;
+    }
+
+    /** Returns the message without the remedy of the kind, for a caller that knows a better one. */
+    public String finding() {
+        return finding;
     }
 
     /** Returns what a decoder has found as a clause, which is never the text of the platform. */

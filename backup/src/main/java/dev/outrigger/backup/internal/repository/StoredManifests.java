@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.names.DataFileName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,9 +20,6 @@ import java.util.Optional;
 
 /** The manifests at one location. Safe for use by many threads. */
 public final class StoredManifests {
-
-    /** How the reason begins if a manifest may be intact. */
-    public static final String NOT_RETURNED = "the storage does not return the manifest: ";
 
     private final ObjectStore store;
     private final ManifestCodec codec;
@@ -75,7 +73,11 @@ public final class StoredManifests {
                     .isCauseOf(e)) {
                 throw e;
             }
-            throw new BadManifestException(NOT_RETURNED + e.reason());
+            throw new BadManifestException(
+                    BadManifestException.Kind.NOT_RETURNED,
+                    Sentences.join(
+                            "The store does not return the manifest of backup " + id.clientId() + ", which may be intact",
+                            e.reason()));
         }
     }
 

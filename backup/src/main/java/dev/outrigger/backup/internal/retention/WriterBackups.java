@@ -276,11 +276,7 @@ public final class WriterBackups {
 
     /** Returns empty for a tombstone. */
     private Optional<Manifest> readManifest(BackupId id) throws IOException, BadManifestException {
-        try {
-            return manifests.readOrMalformed(id).filter(found -> found.status().isBackup());
-        } catch (BadManifestException e) {
-            throw new BadManifestException("backup " + id + ": " + e.getMessage());
-        }
+        return manifests.readOrMalformed(id).filter(found -> found.status().isBackup());
     }
 
     private Optional<Summary> readSummary(BackupId id, Optional<Instant> stored)

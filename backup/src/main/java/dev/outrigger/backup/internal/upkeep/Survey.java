@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.deletion.LostWriter;
 import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.BadManifestException.Kind;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.VerificationName;
@@ -31,7 +30,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the stoppages that the files at one location show. Only reads. Used by one thread, once. */
 final class Survey {
@@ -92,7 +90,7 @@ final class Survey {
                 addUnreadable(
                         hasRule
                                 ? "Retention deletes nothing" : "The node cannot tell whether damaged backups were replaced",
-                        String.valueOf(e.getMessage()));
+                        e);
             }
         }
         for (BackupId id : unfinished) {
@@ -112,16 +110,15 @@ final class Survey {
         return repository.verifications().of(ids).values().stream().anyMatch(VerificationName::anyDamaged);
     }
 
-    /** The message has the remedy of its kind, which belongs into the action. */
-    private void addUnreadable(String effect, String message) {
-        Optional<Kind> kind = Stream.of(Kind.values()).filter(each -> message.endsWith(each.remedy())).findFirst();
-        String reason = kind.map(known -> message.replace(known.remedy(), "").replaceFirst("^backup \\S+: ", ""))
-                .orElseGet(() -> message.replaceFirst(
-                        "^(backup \\S+): " + StoredManifests.NOT_RETURNED, "The store does not return that of $1. "));
+    private void addUnreadable(String effect, BadManifestException refusal) {
+        String remedy = switch (refusal.kind()) {
+            case MALFORMED -> REMEDY_FOR_DAMAGE;
+            case NOT_RETURNED -> "Repair what the store reports. Delete that backup only if its manifest is lost for good";
+            case UNSIGNED, WRONG_SIGNATURE, NEWER_FORMAT -> refusal.kind().remedy();
+        };
         found.add(new Stoppage(
-                Sentences.join(effect + " at " + location + ", because a manifest cannot be read", reason),
-                kind.map(known -> known == Kind.MALFORMED ? REMEDY_FOR_DAMAGE : known.remedy())
-                        .orElse("Repair what the store reports: that backup may be intact. Delete it only if its manifest is lost for good")));
+                Sentences.join(effect + " at " + location + ", because a manifest cannot be read", refusal.finding()),
+                remedy));
     }
 
     private void findDamage(List<WriterBackup> backups) {
@@ -166,7 +163,7 @@ final class Survey {
             }
         } catch (UnreadableKeepRecordException e) {
             found.add(new Stoppage(
-                    "Retention deletes nothing at " + location + ", since " + e.getMessage(),
+                    Sentences.join("Retention deletes nothing at " + location, String.valueOf(e.getMessage())),
                     UnreadableKeepRecordException.REMEDY));
         }
     }
@@ -193,7 +190,7 @@ final class Survey {
                     .ifPresent(lost -> found.add(new Stoppage(
                             "The unfinished backup " + id.clientId() + " at " + location + " keeps "
                                     + (lock.get().lock().isPresent() ? "the unused data of its incremental series" : "its files")
-                                    + " from being removed: " + lost.evidence(),
+                                    + " from being removed. " + lost.evidence(),
                             lost.remedy())));
         }
     }

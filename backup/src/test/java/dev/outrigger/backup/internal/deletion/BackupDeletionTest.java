@@ -267,7 +267,7 @@ class BackupDeletionTest {
     void aBackupWhoseManifestTheStoreDoesNotReturnIsDeletedToo() throws Exception {
         BackupDeletion removal = deletion(location.refusingToRead(manifestName("old")));
         assertThatThrownBy(() -> removal.begin(ID, false))
-                .hasMessageContaining("the storage does not return the manifest: permission denied");
+                .hasMessageContaining(", which may be intact. permission denied");
         assertThat(location.listedIds()).containsExactly("new", "old");
         removal.begin(ID, true);
         assertThat(removal.finish(ID, new RecordingControl()).deleted()).containsExactly(ID);

@@ -79,7 +79,7 @@ class BackupExpirationTest {
                 .singleElement()
                 .asString()
                 .startsWith(
-                        "No retention rule deletes a backup now, since the backups of writer node-1 cannot all be read. Check backup b2: ");
+                        "No retention rule deletes a backup now, since the backups of writer node-1 cannot all be read. The manifest b2-cluster-metadata.json of backup b2 is damaged ");
     }
 
     @Test

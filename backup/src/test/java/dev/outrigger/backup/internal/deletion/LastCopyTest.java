@@ -191,7 +191,7 @@ class LastCopyTest {
         location.write("b2-cluster-metadata.json", "{".getBytes(UTF_8));
         for (String id : new String[] {"b2", "b3"}) {
             assertThatThrownBy(() -> requireOtherCopies(id))
-                    .hasMessageContaining("it is unknown whether it has the last copy of a table: ");
+                    .hasMessageContaining("it is unknown whether it has the last copy of a table. The ");
         }
     }
 }

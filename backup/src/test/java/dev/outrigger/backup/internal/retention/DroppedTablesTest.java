@@ -112,7 +112,7 @@ class DroppedTablesTest {
         location.write(TestLocation.manifestName("b1"), new byte[] {'{'});
         assertThatThrownBy(() -> declare(USERS, Check.NONE))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessageStartingWith("backup b1: ");
+                .hasMessageStartingWith("The manifest b1-cluster-metadata.json of backup b1 is damaged");
     }
 
     @Test

@@ -246,7 +246,7 @@ final class ListCommand extends LocationCommand {
                     ExitCode.STORE,
                     "The store has not returned " + Wording.count(unread.size(),  "manifest")
                             + ", so the list may lack the best backup. "
-                            + ToolException.reword(unread.get(0).replace(StoredManifests.NOT_RETURNED, "")));
+                            + ToolException.reword(unread.get(0)));
         }
         List<Row> checked = rows.stream()
                 .filter(row -> !row.signature().equals(NOT_CHECKED))

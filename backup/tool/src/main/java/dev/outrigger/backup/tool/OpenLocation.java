@@ -12,10 +12,8 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.BackupsBelow;
-import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -228,14 +226,8 @@ final class OpenLocation {
     ToolException refusal(BackupId id, BadManifestException failure) throws IOException {
         String backup = "backup " + id.clientId();
         String reason = String.valueOf(failure.getMessage());
-        if (reason.startsWith(StoredManifests.NOT_RETURNED)) {
-            return new ToolException(
-                    ExitCode.STORE,
-                    Sentences.join(
-                            "The store has not returned the manifest of " + backup + ", which may be intact",
-                            ToolException.reword(reason.substring(StoredManifests.NOT_RETURNED.length()))));
-        }
         return switch (failure.kind()) {
+            case NOT_RETURNED -> new ToolException(ExitCode.STORE, ToolException.reword(reason));
             case MALFORMED -> new ToolException(ExitCode.DAMAGED, reason);
             case NEWER_FORMAT -> new ToolException(ExitCode.NEWER_FORMAT, reason);
             case UNSIGNED ->

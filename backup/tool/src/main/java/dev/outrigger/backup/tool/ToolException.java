@@ -1,6 +1,5 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.s3.MalformedAwsSettingsException;
@@ -73,11 +72,11 @@ final class ToolException extends RuntimeException {
 
     /** The stores speak of a node, its settings and its log. The tool has options instead. */
     static String reword(String message) {
-        String text = message.replace(StoredManifests.NOT_RETURNED, "The store has not returned the manifest. ")
-                .replace(", the AWS profile or S3Settings.credentials", " or the AWS profile")
+        String text = message.replace(", the AWS profile or S3Settings.credentials", " or the AWS profile")
                 .replace(" and the other s3- settings", " and s3-region")
                 .replace("s3-kms-key, or the bucket's default key,", "which the backup is encrypted")
                 .replace("Create it, or correct", "Correct")
+                .replace("The log names", "The option --verbose shows")
                 .replace("The log has", "The option --verbose shows");
         text = SETTING.matcher(text).replaceAll("--$0");
         if (text.contains("--s3-endpoint")) {
